@@ -23,7 +23,6 @@ import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
@@ -447,10 +446,9 @@ public final class ReconcileRun {
     usedTokens.forEach(
         token ->
             removals.add(
-                new WriteStep.PatchMetadata(
-                    resource.names().self(),
-                    new MetadataPatch.RemoveAnnotation(token.annotation(), token.value()),
-                    new WritePrecondition(resource.uid(), resource.version()))));
+                WriteStep.PatchMetadata.of(
+                    resource,
+                    new MetadataPatch.RemoveAnnotation(token.annotation(), token.value()))));
     removeTokens(resource, removals.iterator(), result.requeue(), summary(""));
   }
 

@@ -1,6 +1,8 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
@@ -106,6 +108,11 @@ public record ObservedPod(
       boolean hasGate,
       boolean gateSatisfied,
       boolean gateOpen) {}
+
+  /** Returns the kind and name of the pod. */
+  public ObjectRef ref() {
+    return new ObjectRef(ObjectKind.POD, name);
+  }
 
   /** Returns the state of the server container. */
   public ServerContainerState server() {

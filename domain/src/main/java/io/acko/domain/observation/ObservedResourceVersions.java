@@ -36,7 +36,7 @@ public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all
                 all.put(ref, object.version());
               }
             });
-    view.pods().forEach(pod -> all.put(new ObjectRef(ObjectKind.POD, pod.name()), pod.version()));
+    view.pods().forEach(pod -> all.put(pod.ref(), pod.version()));
     return new ObservedResourceVersions(all);
   }
 

@@ -2,6 +2,9 @@ package io.acko.domain.plan;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -87,6 +90,11 @@ public sealed interface WriteStep {
   /** Patches the metadata of the cluster resource. */
   record PatchMetadata(ObjectRef target, MetadataPatch patch, WritePrecondition precondition)
       implements ApiWrite {
+    /** Returns the step that patches the resource as it was observed. */
+    public static PatchMetadata of(ClusterResource resource, MetadataPatch patch) {
+      return new PatchMetadata(resource.names().self(), patch, WritePrecondition.of(resource));
+    }
+
     /** Once the finalizer is gone, a PVC that the cache missed would never be deleted. */
     @Override
     public boolean requiresFreshRead() {
@@ -100,6 +108,16 @@ public sealed interface WriteStep {
    */
   record Delete(ObjectRef target, WritePrecondition precondition, String reason)
       implements ApiWrite {
+    /** Returns the step that deletes the object as it was observed. */
+    public static Delete of(ObservedObject object, String reason) {
+      return new Delete(object.ref(), WritePrecondition.of(object), reason);
+    }
+
+    /** Returns the step that deletes the pod as it was observed. */
+    public static Delete of(ObservedPod pod, String reason) {
+      return new Delete(pod.ref(), WritePrecondition.of(pod), reason);
+    }
+
     @Override
     public boolean requiresFreshRead() {
       return !ObjectNames.isPreflightPod(target);
@@ -182,6 +200,15 @@ public sealed interface WriteStep {
    */
   record Annotate(ObjectRef target, String annotation, String value, WritePrecondition precondition)
       implements ApiWrite {
+    /** Returns the step that annotates the object as it was observed. */
+    public static Annotate of(ObservedObject object, String annotation, String value) {
+      return new Annotate(object.ref(), annotation, value, WritePrecondition.of(object));
+    }
+
+    /** Returns the step that annotates the pod as it was observed. */
+    public static Annotate of(ObservedPod pod, String annotation, String value) {
+      return new Annotate(pod.ref(), annotation, value, WritePrecondition.of(pod));
+    }
 
     /** Returns whether the only purpose is to bump the resourceVersion as a fence (ADR 0047). */
     public boolean isFence() {

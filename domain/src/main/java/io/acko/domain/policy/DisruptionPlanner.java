@@ -83,7 +83,7 @@ public final class DisruptionPlanner {
   public static WriteStep restartStep(ReconcileContext context, ObservedPod pod, String reason) {
     return new WriteStep.RestartPod(
         pod.name(),
-        new WritePrecondition(pod.uid(), pod.version()),
+        WritePrecondition.of(pod),
         reason,
         context.spec().disruptionBudgetDisabled()
             ? WriteStep.RemovalMethod.EVICT

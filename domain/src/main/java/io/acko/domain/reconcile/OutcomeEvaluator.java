@@ -23,7 +23,6 @@ import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
@@ -355,10 +354,9 @@ final class OutcomeEvaluator {
         : resource.retryTokens().stream()
             .<WriteStep.ApiWrite>map(
                 token ->
-                    new WriteStep.PatchMetadata(
-                        resource.names().self(),
-                        new MetadataPatch.RemoveAnnotation(token.annotation(), token.value()),
-                        new WritePrecondition(resource.uid(), resource.version())))
+                    WriteStep.PatchMetadata.of(
+                        resource,
+                        new MetadataPatch.RemoveAnnotation(token.annotation(), token.value())))
             .toList();
   }
 }

@@ -3,10 +3,8 @@ package io.acko.domain.policy.lifecycle;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -137,10 +135,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
         sets.stream()
             .map(RackStatefulSet::object)
             .filter(set -> !set.terminating())
-            .<WriteStep>map(
-                set ->
-                    new WriteStep.Delete(
-                        set.ref(), precondition(set), "the cluster is being deleted"))
+            .<WriteStep>map(set -> WriteStep.Delete.of(set, "the cluster is being deleted"))
             .toList();
     return steps.isEmpty()
         ? sets.isEmpty()
@@ -159,10 +154,8 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .filter(pvc -> !pvc.terminating())
             .<WriteStep>map(
                 pvc ->
-                    new WriteStep.Delete(
-                        pvc.ref(),
-                        precondition(pvc),
-                        "the cluster is being deleted and cascadeDelete is true"))
+                    WriteStep.Delete.of(
+                        pvc, "the cluster is being deleted and cascadeDelete is true"))
             .toList();
     return steps.isEmpty()
         ? waitFor(
@@ -178,16 +171,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
     return new PolicyResult.Wait(new WaitReason(reason, what, Optional.empty()));
   }
 
-  private static WritePrecondition precondition(ObservedObject object) {
-    return new WritePrecondition(object.uid(), object.version());
-  }
-
   private static PolicyResult patch(ClusterResource resource, MetadataPatch change) {
-    return new PolicyResult.Apply(
-        List.of(
-            new WriteStep.PatchMetadata(
-                resource.names().self(),
-                change,
-                new WritePrecondition(resource.uid(), resource.version()))));
+    return new PolicyResult.Apply(List.of(WriteStep.PatchMetadata.of(resource, change)));
   }
 }

@@ -2,7 +2,6 @@ package io.acko.domain.policy.lifecycle;
 
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -22,9 +21,7 @@ public final class DeletionProtectionPolicy implements ReconcilePolicy {
     }
     return new PolicyResult.Apply(
         List.of(
-            new WriteStep.PatchMetadata(
-                resource.names().self(),
-                new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER),
-                new WritePrecondition(resource.uid(), resource.version()))));
+            WriteStep.PatchMetadata.of(
+                resource, new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER))));
   }
 }

@@ -4,14 +4,12 @@ import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -136,17 +134,8 @@ public final class HibernationPolicy implements ReconcilePolicy {
   private static List<WriteStep> toZero(ReconcileContext context) {
     return RackTopology.of(context.observed()).statefulSets().stream()
         .filter(set -> set.replicas() > 0)
-        .map(HibernationPolicy::toZero)
+        .map(set -> set.scaleTo(0, "the cluster is hibernating"))
         .toList();
-  }
-
-  private static WriteStep toZero(RackStatefulSet set) {
-    return new WriteStep.Scale(
-        set.object().ref(),
-        set.replicas(),
-        0,
-        new WritePrecondition(set.object().uid(), set.object().version()),
-        "the cluster is hibernating");
   }
 
   private static WaitReason hibernating(String what, Optional<Duration> recheck) {

@@ -12,9 +12,7 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -151,18 +149,14 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private static WriteStep mark(ObservedPod pod) {
-    WritePrecondition seen = new WritePrecondition(pod.uid(), pod.version());
+    WritePrecondition seen = WritePrecondition.of(pod);
     return pod.isServerReady()
         ? new WriteStep.RecordConfigHash(
             pod.name(),
             pod.revision().configHash(),
             pod.containers().containerRunId().orElse(""),
             seen)
-        : new WriteStep.Annotate(
-            new ObjectRef(ObjectKind.POD, pod.name()),
-            ObjectNames.DYNAMIC_CONFIG_RUN_ID,
-            NO_RUN,
-            seen);
+        : new WriteStep.Annotate(pod.ref(), ObjectNames.DYNAMIC_CONFIG_RUN_ID, NO_RUN, seen);
   }
 
   private int least() {

@@ -5,7 +5,6 @@ import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -55,9 +54,7 @@ public final class TemplateSnapshotPolicy implements ReconcilePolicy {
   }
 
   private static WriteStep removeAnnotation(ClusterResource resource) {
-    return new WriteStep.PatchMetadata(
-        resource.names().self(),
-        new MetadataPatch.RemoveAnnotation(TemplateResolver.RESYNC, "true"),
-        new WritePrecondition(resource.uid(), resource.version()));
+    return WriteStep.PatchMetadata.of(
+        resource, new MetadataPatch.RemoveAnnotation(TemplateResolver.RESYNC, "true"));
   }
 }

@@ -1,13 +1,10 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
 import java.util.List;
 
 /**
@@ -22,12 +19,7 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
     return PolicyResult.of(
         pods.stream()
             .filter(pod -> !pod.terminating() && !needed.contains(pod.name()))
-            .<WriteStep>map(
-                pod ->
-                    new WriteStep.Delete(
-                        new ObjectRef(ObjectKind.POD, pod.name()),
-                        new WritePrecondition(pod.uid(), pod.version()),
-                        "the preflight has ended"))
+            .<WriteStep>map(pod -> WriteStep.Delete.of(pod, "the preflight has ended"))
             .toList());
   }
 

@@ -2,7 +2,6 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import java.util.List;
@@ -32,10 +31,6 @@ final class ClientServices {
   }
 
   static List<WriteStep> remove(ObservedObject service, String why) {
-    return service.terminating()
-        ? List.of()
-        : List.of(
-            new WriteStep.Delete(
-                service.ref(), new WritePrecondition(service.uid(), service.version()), why));
+    return service.terminating() ? List.of() : List.of(WriteStep.Delete.of(service, why));
   }
 }

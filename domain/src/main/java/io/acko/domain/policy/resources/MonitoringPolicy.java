@@ -71,9 +71,7 @@ public final class MonitoringPolicy implements ReconcilePolicy {
         .<WriteStep>map(
             object ->
                 new WriteStep.Delete(
-                    ref,
-                    new WritePrecondition(object.uid(), object.version()),
-                    "it is disabled in spec.monitoring"))
+                    ref, WritePrecondition.of(object), "it is disabled in spec.monitoring"))
         .stream()
         .toList();
   }

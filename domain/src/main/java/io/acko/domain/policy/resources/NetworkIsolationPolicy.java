@@ -1,8 +1,6 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.manifest.NetworkPolicyManifest;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -49,12 +47,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
         .map(context.names()::networkPolicy)
         .flatMap(ref -> context.owned(ref).stream())
         .filter(policy -> !policy.terminating())
-        .map(policy -> remove(policy, why))
+        .<WriteStep>map(policy -> WriteStep.Delete.of(policy, why))
         .toList();
-  }
-
-  private static WriteStep remove(ObservedObject policy, String why) {
-    return new WriteStep.Delete(
-        policy.ref(), new WritePrecondition(policy.uid(), policy.version()), why);
   }
 }

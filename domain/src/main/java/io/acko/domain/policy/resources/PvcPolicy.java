@@ -7,7 +7,6 @@ import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -74,11 +73,10 @@ public final class PvcPolicy implements ReconcilePolicy {
       return Optional.empty();
     }
     JsonObject annotations = object.body().map("metadata").map("annotations");
-    WritePrecondition seen = new WritePrecondition(object.uid(), object.version());
+
     return PvcManifest.argoCdOptions(annotations).texts().entrySet().stream()
         .filter(one -> !annotations.text(one.getKey()).equals(Optional.of(one.getValue())))
-        .<WriteStep>map(
-            one -> new WriteStep.Annotate(object.ref(), one.getKey(), one.getValue(), seen))
+        .<WriteStep>map(one -> WriteStep.Annotate.of(object, one.getKey(), one.getValue()))
         .findFirst();
   }
 
@@ -108,11 +106,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   private static WriteStep discard(ObservedObject pvc, VolumeInitState state) {
-    return new WriteStep.Annotate(
-        pvc.ref(),
-        ObjectNames.VOLUME_STATE,
-        state.text(),
-        new WritePrecondition(pvc.uid(), pvc.version()));
+    return WriteStep.Annotate.of(pvc, ObjectNames.VOLUME_STATE, state.text());
   }
 
   private static Optional<WriteStep> keep(ObservedCluster observed, Pvc pvc) {
@@ -127,9 +121,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   private static WriteStep remove(Pvc pvc) {
-    ObservedObject object = pvc.object();
-    return new WriteStep.Delete(
-        object.ref(), new WritePrecondition(object.uid(), object.version()), WHY);
+    return WriteStep.Delete.of(pvc.object(), WHY);
   }
 
   /**

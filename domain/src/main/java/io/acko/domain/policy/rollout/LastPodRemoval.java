@@ -1,8 +1,6 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -18,19 +16,10 @@ final class LastPodRemoval {
         context,
         request(set),
         "Removal of " + set.lastPod(),
-        List.of(rescale(set, set.replicas() - 1, set.lastPod() + " is scaled down")));
+        List.of(set.scaleTo(set.replicas() - 1, set.lastPod() + " is scaled down")));
   }
 
   static DisruptionRequest request(RackStatefulSet set) {
     return DisruptionRequest.scaleDown(set.name(), set.replicas(), set.lastPod());
-  }
-
-  private static WriteStep rescale(RackStatefulSet set, int replicas, String why) {
-    return new WriteStep.Scale(
-        set.object().ref(),
-        set.replicas(),
-        replicas,
-        new WritePrecondition(set.object().uid(), set.object().version()),
-        why);
   }
 }

@@ -54,15 +54,12 @@ public final class LostPodPolicy implements ReconcilePolicy {
     pvcs.stream()
         .map(Pvc::object)
         .filter(pvc -> !pvc.terminating())
-        .map(
-            pvc ->
-                new WriteStep.Delete(
-                    pvc.ref(), new WritePrecondition(pvc.uid(), pvc.version()), why))
+        .map(pvc -> WriteStep.Delete.of(pvc, why))
         .forEach(steps::add);
     steps.add(
         new WriteStep.RestartPod(
             pod.name(),
-            new WritePrecondition(pod.uid(), pod.version()),
+            WritePrecondition.of(pod),
             pvcs.isEmpty() ? why : why + "; its local PVCs are replaced too",
             WriteStep.RemovalMethod.FORCE));
     return DisruptionPlanner.plan(

@@ -1,7 +1,6 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
@@ -52,7 +51,6 @@ final class RemovedRackCleanup {
   }
 
   private static WriteStep remove(ObservedObject object) {
-    return new WriteStep.Delete(
-        object.ref(), new WritePrecondition(object.uid(), object.version()), WHY);
+    return WriteStep.Delete.of(object, WHY);
   }
 }

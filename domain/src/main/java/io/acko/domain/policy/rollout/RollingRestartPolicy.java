@@ -3,14 +3,11 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.status.RestartReason;
 import java.util.List;
@@ -89,9 +86,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   }
 
   private static WriteStep remove(ObservedPod pod, RestartReason reason) {
-    return new WriteStep.Delete(
-        new ObjectRef(ObjectKind.POD, pod.name()),
-        new WritePrecondition(pod.uid(), pod.version()),
-        "the pod was already not ready and needed a restart: " + reason.text());
+    return WriteStep.Delete.of(
+        pod, "the pod was already not ready and needed a restart: " + reason.text());
   }
 }

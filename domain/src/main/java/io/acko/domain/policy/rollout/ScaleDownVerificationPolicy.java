@@ -7,7 +7,6 @@ import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.RecordCountCheck;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -56,16 +55,10 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
                 topology
                     .named(rollback.statefulSet())
                     .filter(set -> set.replicasIncludingHibernated() < rollback.replicas())
-                    .map(set -> new PolicyResult.Apply(List.of(scaleBack(set, rollback)))));
-  }
-
-  private static WriteStep scaleBack(RackStatefulSet set, ScaleDownRollback rollback) {
-    return new WriteStep.Scale(
-        set.object().ref(),
-        set.replicas(),
-        rollback.replicas(),
-        new WritePrecondition(set.object().uid(), set.object().version()),
-        rollback.missing());
+                    .map(
+                        set ->
+                            new PolicyResult.Apply(
+                                List.of(set.scaleTo(rollback.replicas(), rollback.missing())))));
   }
 
   /** Does not block while the cluster is unstable, because pods may need a repair first. */

@@ -142,7 +142,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
                     target.pod().name(),
                     target.configHash(),
                     target.pod().containers().containerRunId().orElseThrow(),
-                    new WritePrecondition(target.pod().uid(), target.pod().version())))
+                    WritePrecondition.of(target.pod())))
         .toList();
   }
 

@@ -13,14 +13,11 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
@@ -171,9 +168,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
         DisruptionRequest.repair(pod.name(), RestartReason.CONFIG_CHANGED),
         "Replacement of " + pod.name(),
         List.of(
-            new WriteStep.Delete(
-                new ObjectRef(ObjectKind.POD, pod.name()),
-                new WritePrecondition(pod.uid(), pod.version()),
-                "it could not join the cluster because replication factors differed")));
+            WriteStep.Delete.of(
+                pod, "it could not join the cluster because replication factors differed")));
   }
 }

@@ -59,14 +59,8 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
 
   private static Optional<WritePrecondition> seen(ReconcileContext context, ObjectRef ref) {
     return ref.kind() == ObjectKind.POD
-        ? context
-            .observed()
-            .pod(ref.name())
-            .map(pod -> new WritePrecondition(pod.uid(), pod.version()))
-        : context
-            .observed()
-            .object(ref)
-            .map(one -> new WritePrecondition(one.uid(), one.version()));
+        ? context.observed().pod(ref.name()).map(WritePrecondition::of)
+        : context.observed().object(ref).map(WritePrecondition::of);
   }
 
   /** The value is the fenced version, so that the write always changes the object. */

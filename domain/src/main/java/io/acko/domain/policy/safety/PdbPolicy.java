@@ -6,7 +6,6 @@ import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -85,11 +84,7 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   private static Stream<WriteStep> delete(ObservedObject budget, String reason) {
-    return budget.terminating()
-        ? Stream.empty()
-        : Stream.of(
-            new WriteStep.Delete(
-                budget.ref(), new WritePrecondition(budget.uid(), budget.version()), reason));
+    return budget.terminating() ? Stream.empty() : Stream.of(WriteStep.Delete.of(budget, reason));
   }
 
   /** Keeps a pending disruption that is awaiting confirmation. */

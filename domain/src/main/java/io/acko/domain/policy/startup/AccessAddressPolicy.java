@@ -1,14 +1,11 @@
 package io.acko.domain.policy.startup;
 
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.Optional;
@@ -43,10 +40,6 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
   }
 
   private static WriteStep annotate(ObservedPod pod, String text) {
-    return new WriteStep.Annotate(
-        new ObjectRef(ObjectKind.POD, pod.name()),
-        ObjectNames.ADVERTISED_ADDRESSES,
-        text,
-        new WritePrecondition(pod.uid(), pod.version()));
+    return WriteStep.Annotate.of(pod, ObjectNames.ADVERTISED_ADDRESSES, text);
   }
 }

@@ -8,14 +8,11 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import java.util.ArrayList;
@@ -44,13 +41,7 @@ public final class RefillPolicy implements ReconcilePolicy {
               container ->
                   command(context, pod, container)
                       .filter(next -> !next.equals(container.command())))
-          .map(
-              command ->
-                  new WriteStep.Annotate(
-                      new ObjectRef(ObjectKind.POD, pod.name()),
-                      ObjectNames.REFILL_COMMAND,
-                      command,
-                      new WritePrecondition(pod.uid(), pod.version())))
+          .map(command -> WriteStep.Annotate.of(pod, ObjectNames.REFILL_COMMAND, command))
           .ifPresent(steps::add);
     }
     return PolicyResult.of(steps);

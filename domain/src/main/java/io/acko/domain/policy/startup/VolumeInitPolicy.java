@@ -4,15 +4,12 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
@@ -79,13 +76,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
   private static Optional<WriteStep> state(ObservedCluster observed, Pvc pvc, ObservedPod pod) {
     return progress(observed, pvc, pod)
         .next(pod)
-        .map(
-            next ->
-                new WriteStep.Annotate(
-                    pvc.object().ref(),
-                    ObjectNames.VOLUME_STATE,
-                    next.text(),
-                    new WritePrecondition(pvc.object().uid(), pvc.object().version())));
+        .map(next -> WriteStep.Annotate.of(pvc.object(), ObjectNames.VOLUME_STATE, next.text()));
   }
 
   private static Optional<WriteStep> order(
@@ -94,13 +85,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
         pvcs.stream().map(pvc -> progress(observed, pvc, pod)).toList();
     int threads = storage(observed.resource().spec(), set).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
-        .map(
-            order ->
-                new WriteStep.Annotate(
-                    new ObjectRef(ObjectKind.POD, pod.name()),
-                    ObjectNames.VOLUME_INIT_COMMAND,
-                    order,
-                    new WritePrecondition(pod.uid(), pod.version())));
+        .map(order -> WriteStep.Annotate.of(pod, ObjectNames.VOLUME_INIT_COMMAND, order));
   }
 
   private static Storage storage(ClusterSpec spec, RackStatefulSet set) {

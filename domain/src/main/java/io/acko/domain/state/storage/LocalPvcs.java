@@ -1,8 +1,6 @@
 package io.acko.domain.state.storage;
 
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import java.util.Collection;
 import java.util.List;
@@ -35,8 +33,6 @@ public final class LocalPvcs {
   }
 
   static WriteStep remove(Pvc pvc, String why) {
-    ObservedObject object = pvc.object();
-    return new WriteStep.Delete(
-        object.ref(), new WritePrecondition(object.uid(), object.version()), why);
+    return WriteStep.Delete.of(pvc.object(), why);
   }
 }

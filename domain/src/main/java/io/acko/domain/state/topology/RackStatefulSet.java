@@ -4,6 +4,8 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WritePrecondition;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -92,6 +94,11 @@ public record RackStatefulSet(
   /** Returns the pod that a scale-down removes next. */
   public String lastPod() {
     return name() + "-" + (replicas - 1);
+  }
+
+  /** Returns the step that changes its replica count, provided it is still as observed. */
+  public WriteStep scaleTo(int count, String reason) {
+    return new WriteStep.Scale(object.ref(), replicas, count, WritePrecondition.of(object), reason);
   }
 
   /** Returns whether its pod template has the two hashes that the spec produces. */
