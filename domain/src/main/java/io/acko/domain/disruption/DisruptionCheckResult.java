@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 
 /**
  * The result of the two-phase check of a disruption. {@code DisruptionPlanner} describes the
@@ -111,8 +111,7 @@ public sealed interface DisruptionCheckResult {
 
   private static CurrentDisruption pending(
       SafetyContext context, DisruptionRequest request, String key) {
-    TreeMap<String, Uid> pods = new TreeMap<>();
-    request.pods().forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    SortedMap<String, Uid> pods = context.uids(request.pods());
     DisruptionType type =
         switch (request.type()) {
           case DisruptionType.ScaleDown(String set, int replicas, var _) ->

@@ -19,10 +19,7 @@ public final class DisruptionProgress {
   public static boolean hasStarted(CurrentDisruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
-          RackTopology.of(observed)
-              .named(set)
-              .filter(one -> one.replicasIncludingHibernated() >= replicas)
-              .isEmpty();
+          RackTopology.of(observed).isScaledBelow(set, replicas);
       case DisruptionType.Hibernation _ ->
           false; // Once it starts, the hibernation state replaces this record.
       case DisruptionType.Restart _, DisruptionType.Repair _ ->

@@ -11,7 +11,7 @@ import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Updates the {@link DisruptionState} from each observation of the cluster. */
@@ -57,10 +57,7 @@ public final class DisruptionStateTracker {
 
   private static StableClusterSnapshot snapshot(
       DisruptionState state, SafetyContext context, String key) {
-    TreeMap<String, Uid> pods = new TreeMap<>();
-    context
-        .members()
-        .forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
+    SortedMap<String, Uid> pods = context.uids(context.members());
     StableClusterSnapshot seen = new StableClusterSnapshot(key, pods, context.now());
     return state
         .lastStable()
@@ -106,7 +103,9 @@ public final class DisruptionStateTracker {
             .scaleDown()
             .filter(
                 one ->
-                    !isSmaller(context, one.scaleDown().statefulSet(), one.scaleDown().replicas()))
+                    !context
+                        .topology()
+                        .isScaledBelow(one.scaleDown().statefulSet(), one.scaleDown().replicas()))
             .isPresent()
         ? state.withoutScaleDown()
         : state;
@@ -121,16 +120,9 @@ public final class DisruptionStateTracker {
             .filter(
                 rollback ->
                     rollback.generation() == generation
-                        || isSmaller(context, rollback.statefulSet(), rollback.replicas())));
-  }
-
-  /** A StatefulSet that no longer exists counts as smaller. */
-  private static boolean isSmaller(SafetyContext context, String set, int replicas) {
-    return context
-        .topology()
-        .named(set)
-        .filter(one -> one.replicasIncludingHibernated() >= replicas)
-        .isEmpty();
+                        || context
+                            .topology()
+                            .isScaledBelow(rollback.statefulSet(), rollback.replicas())));
   }
 
   /** Drops the current disruption unless it has started. */

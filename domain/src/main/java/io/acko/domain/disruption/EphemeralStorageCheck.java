@@ -11,7 +11,6 @@ import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Finds emptyDir volumes that hold Aerospike data.
@@ -24,7 +23,8 @@ final class EphemeralStorageCheck {
 
   /** Returns the names of the emptyDir volumes of a rack that may hold data. */
   static List<String> volumesWithData(ClusterResource resource, Rack rack) {
-    return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
+    return resource
+        .desiredAndAppliedSpecs()
         .map(spec -> NamespaceStorage.of(spec, spec.rack(rack.id()).orElse(rack), resource.names()))
         .flatMap(List::stream)
         .flatMap(namespace -> namespace.files().stream())

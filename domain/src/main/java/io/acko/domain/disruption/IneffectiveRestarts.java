@@ -37,8 +37,8 @@ final class IneffectiveRestarts {
 
   /** Blocks a further restart, unless there is another reason for it. */
   static List<String> check(SafetyContext context) {
-    return context.targets().stream()
-        .flatMap(name -> context.pod(name).stream())
+    return context
+        .targetPods()
         .filter(pod -> hasReachedLimit(context, pod) && isOutdatedOnCurrentTemplate(context, pod))
         .filter(pod -> !PodChecks.needsRestartAnyway(context, pod))
         .map(

@@ -7,6 +7,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,9 +59,7 @@ public final class LostPodVolumes {
   /** Reads the StatefulSet, so that a PVC that was not observed counts too. */
   private static Stream<String> pvcNames(ObservedCluster observed, String pod) {
     return RackTopology.of(observed).forPod(pod).stream()
-        .flatMap(
-            set -> set.object().body().map("spec").list("volumeClaimTemplates").maps().stream())
-        .flatMap(template -> template.text("metadata", "name").stream())
+        .flatMap(RackStatefulSet::pvcTemplateNames)
         .map(volume -> ObjectNames.pvc(volume, pod).name());
   }
 

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 
 /** Checks the cluster membership and migration state that each Aerospike node reports. */
 final class MembershipChecks {
-  private static final String NO_CLUSTER = "0";
 
   /**
    * The cluster-stable error when the requested size differs from the actual one (server 8.1.2).
@@ -155,7 +154,7 @@ final class MembershipChecks {
             each(
                 context,
                 node -> node.membership().key(),
-                key -> !key.isEmpty() && !key.equals(NO_CLUSTER),
+                key -> !key.isEmpty() && !key.equals(ObservedMembership.NO_CLUSTER),
                 "has no cluster key"));
     if (keys(context).size() > 1) {
       failures.add("the Aerospike nodes report different cluster keys");

@@ -254,8 +254,8 @@ final class NamespaceHealthChecks {
                 + " Aerospike nodes that would remain");
       }
     }
-    context.spec().racks().stream()
-        .map(rack -> ServerConfig.of(context.spec(), rack).minClusterSize())
+    ServerConfig.ofRacks(context.spec())
+        .map(ServerConfig::minClusterSize)
         .filter(least -> least > remaining)
         .findFirst()
         .ifPresent(

@@ -146,7 +146,7 @@ final class NodeLossChecks {
   }
 
   private static boolean isUnreachable(SafetyContext context, String name) {
-    return context.node(name).flatMap(node -> node.membership().key()).known().isEmpty();
+    return context.observed().clusterKey(name).known().isEmpty();
   }
 
   /** Returns whether any node reports a cluster key other than the last stable one. */

@@ -2,8 +2,9 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.Map;
 
@@ -18,7 +19,6 @@ import java.util.Map;
  * map. It counts as an orphan only if it is empty.
  */
 public final class OrphanNodes {
-  private static final String NO_CLUSTER = "0";
 
   private OrphanNodes() {}
 
@@ -41,9 +41,9 @@ public final class OrphanNodes {
     return observed.node(pod).known().filter(OrphanNodes::holdsNothing).isPresent()
         && observed.servers().stream()
                 .flatMap(other -> observed.node(other.pod()).known().stream())
-                .filter(other -> other.membership().size().is(ScaleUpCalculator.MAX_NODES))
+                .filter(other -> other.membership().size().is(ClusterSpec.MAX_SIZE))
                 .count()
-            == ScaleUpCalculator.MAX_NODES;
+            == ClusterSpec.MAX_SIZE;
   }
 
   private static boolean holdsNothing(AerospikeNodeInfo node) {
@@ -65,7 +65,7 @@ public final class OrphanNodes {
 
   private static boolean isOrphan(AerospikeNodeInfo node) {
     return node.membership().size().is(0)
-        && node.membership().key().is(NO_CLUSTER)
+        && node.membership().key().is(ObservedMembership.NO_CLUSTER)
         && node.membership().member().is(true)
         && node.membership().integrity().is(true)
         && node.migrations().allowed().is(false);

@@ -1,14 +1,11 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Decides whether the PDB allows evictions.
@@ -52,7 +49,8 @@ public enum PdbEvictionState {
   }
 
   private static boolean isSeenTwice(SafetyContext context, String key, ReconcileDelays delays) {
-    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods(context), context.now());
+    StableClusterSnapshot seen =
+        new StableClusterSnapshot(key, context.uids(context.members()), context.now());
     return context
         .operatorState()
         .disruption()
@@ -61,14 +59,6 @@ public enum PdbEvictionState {
         .map(stable -> stable.since().plus(delays.stabilityWindow(context.observed().resource())))
         .filter(confirmed -> !confirmed.isAfter(context.now()))
         .isPresent();
-  }
-
-  private static SortedMap<String, Uid> pods(SafetyContext context) {
-    TreeMap<String, Uid> pods = new TreeMap<>();
-    context
-        .members()
-        .forEach(name -> context.pod(name).ifPresent(pod -> pods.put(name, pod.uid())));
-    return pods;
   }
 
   /** Returns the time until stability can be confirmed; empty once that time has passed. */

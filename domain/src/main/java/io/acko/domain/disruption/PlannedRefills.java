@@ -58,9 +58,7 @@ public final class PlannedRefills {
   }
 
   private static boolean isPending(Optional<OperationState> operation, ObservedPod pod) {
-    return operation
-        .filter(run -> run.isInProgress() && run.isPending(pod.name(), pod.uid()))
-        .isPresent();
+    return operation.filter(run -> run.isPending(pod.name(), pod.uid())).isPresent();
   }
 
   /**
@@ -127,8 +125,8 @@ public final class PlannedRefills {
   /** Returns the namespaces that the user wants emptied when the targets restart. */
   static List<String> namespaces(SafetyContext context) {
     ClusterResource resource = context.observed().resource();
-    return context.targets().stream()
-        .flatMap(name -> context.pod(name).stream())
+    return context
+        .targetPods()
         .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
         .flatMap(
             pod ->

@@ -212,10 +212,7 @@ final class PodChecks {
     if (context.targetIsDown()) {
       return List.of();
     }
-    boolean restartsUnreadyPod =
-        context.targets().stream()
-            .flatMap(name -> context.pod(name).stream())
-            .noneMatch(ObservedPod::ready);
+    boolean restartsUnreadyPod = context.targetPods().noneMatch(ObservedPod::ready);
     List<ObservedPod> updated =
         context.topology().pods().stream()
             .filter(

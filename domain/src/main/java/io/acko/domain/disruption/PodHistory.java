@@ -37,7 +37,7 @@ final class PodHistory {
   /** Every node that joins changes the cluster key. */
   private static boolean hasSameKey(SafetyContext context, StableClusterSnapshot stable) {
     return stable.pods().keySet().stream()
-        .map(pod -> context.node(pod).flatMap(node -> node.membership().key()))
+        .map(pod -> context.observed().clusterKey(pod))
         .anyMatch(key -> key.is(stable.clusterKey()));
   }
 

@@ -5,7 +5,6 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.ClusterResource;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
  * The waiting times of the operator that its settings can change.
@@ -30,8 +29,9 @@ public record ReconcileDelays(
    */
   public Duration stabilityWindow(ClusterResource resource) {
     Duration slowest =
-        Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
-            .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
+        resource
+            .desiredAndAppliedSpecs()
+            .flatMap(ServerConfig::ofRacks)
             .map(config -> config.heartbeatTiming().detectionTime())
             .max(Comparator.naturalOrder())
             .orElse(Duration.ZERO);

@@ -9,7 +9,6 @@ import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Decides whether the targets of a disruption return with the data of a namespace. */
 final class RestartDataLoss {
@@ -62,7 +61,8 @@ final class RestartDataLoss {
   }
 
   private static boolean runsKnownSpec(ClusterResource resource, ObservedPod pod) {
-    return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
+    return resource
+        .desiredAndAppliedSpecs()
         .flatMap(spec -> spec.rack(pod.rack()).map(rack -> ServerConfig.of(spec, rack)).stream())
         .anyMatch(config -> config.hash().equals(pod.runningHash()));
   }

@@ -7,6 +7,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -18,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The input of the safety checks.
@@ -233,6 +236,18 @@ record SafetyContext(
 
   Optional<ObservedPod> pod(String name) {
     return Optional.ofNullable(pods.get(name));
+  }
+
+  /** Returns the targets that exist. */
+  Stream<ObservedPod> targetPods() {
+    return targets.stream().flatMap(name -> pod(name).stream());
+  }
+
+  /** Returns the UIDs of those of the pods that exist, by name. */
+  SortedMap<String, Uid> uids(List<String> names) {
+    SortedMap<String, Uid> uids = new TreeMap<>();
+    names.forEach(name -> pod(name).ifPresent(pod -> uids.put(name, pod.uid())));
+    return uids;
   }
 
   /** Returns the info response of a pod. */

@@ -2,6 +2,7 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.Optional;
  * after a change of the cluster name or a port.
  */
 public final class SplitBrainNodes {
-  private static final String NO_CLUSTER = "0";
 
   private SplitBrainNodes() {}
 
@@ -27,7 +27,7 @@ public final class SplitBrainNodes {
     Optional<String> own = key(observed, pod);
     return own.isPresent()
         && others.size() == 1
-        && others.getFirst().filter(key -> !key.equals(NO_CLUSTER)).isPresent()
+        && others.getFirst().filter(key -> !key.equals(ObservedMembership.NO_CLUSTER)).isPresent()
         && !others.getFirst().equals(own);
   }
 
@@ -59,6 +59,6 @@ public final class SplitBrainNodes {
   }
 
   private static Optional<String> key(ObservedCluster observed, String pod) {
-    return observed.node(pod).flatMap(node -> node.membership().key()).known();
+    return observed.clusterKey(pod).known();
   }
 }

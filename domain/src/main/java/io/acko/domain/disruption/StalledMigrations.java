@@ -3,14 +3,12 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterStableResponse;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -66,11 +64,7 @@ public final class StalledMigrations {
   }
 
   private static boolean matchesLastStable(SafetyContext context) {
-    Map<String, Uid> pods = new TreeMap<>();
-    context
-        .members()
-        .forEach(
-            name -> context.pod(name).map(ObservedPod::uid).ifPresent(uid -> pods.put(name, uid)));
+    Map<String, Uid> pods = context.uids(context.members());
     return context.operatorState().disruption().lostNodes().isEmpty()
         && NodeLossChecks.lostNodes(context).isEmpty()
         && context

@@ -1,7 +1,6 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
-import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -156,8 +155,7 @@ final class StopWritesCheck {
 
   private static long count(ConfBlock namespace, String setting) {
     return namespace.block("storage-engine").stream()
-        .flatMap(engine -> engine.items().stream())
-        .filter(item -> item instanceof ConfSetting(String name, var _) && name.equals(setting))
+        .flatMap(engine -> engine.settings(setting))
         .count();
   }
 

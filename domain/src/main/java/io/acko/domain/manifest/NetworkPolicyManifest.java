@@ -13,7 +13,6 @@ import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.RemovedRacks;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -31,8 +30,7 @@ public final class NetworkPolicyManifest {
   public static Manifest of(ObservedCluster observed, ObjectKind kind) {
     ClusterResource owner = observed.resource();
     ClusterSpec spec = owner.spec();
-    List<Rack> racks = new ArrayList<>(spec.racks());
-    racks.addAll(RemovedRacks.of(observed));
+    List<Rack> racks = RemovedRacks.withDesired(observed);
     SortedSet<Integer> internal = new TreeSet<>();
     SortedSet<Integer> open = new TreeSet<>();
     for (Rack rack : racks) {

@@ -2,14 +2,11 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The script of the init container that empties a pod's data files and devices for a refill (ADR
@@ -158,13 +155,8 @@ final class RefillScript {
       new ConfFile(namespace.items())
           .blocks("storage-engine").stream()
               .filter(_ -> namespaces.contains(name))
-              .flatMap(engine -> engine.items().stream())
-              .flatMap(
-                  item ->
-                      item instanceof ConfSetting setting
-                              && Set.of("file", "device").contains(setting.name())
-                          ? setting.values().stream()
-                          : Stream.empty())
+              .flatMap(engine -> engine.settings("file", "device"))
+              .flatMap(setting -> setting.values().stream())
               .forEach(path -> command.add(name + "=" + path));
     }
     return command.toArray(String[]::new);

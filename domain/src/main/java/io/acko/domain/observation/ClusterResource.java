@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * An AerospikeCluster, as last read from the API server.
@@ -117,6 +118,11 @@ public record ClusterResource(
     return status
         .appliedSpec()
         .map(applied -> applied.equals(spec.document()) ? spec : ClusterSpec.read(applied));
+  }
+
+  /** Returns the spec and the last applied one. During a change, pods run with either. */
+  public Stream<ClusterSpec> desiredAndAppliedSpecs() {
+    return Stream.concat(Stream.of(spec), appliedSpec().stream());
   }
 
   /** Returns {@code spec.lifecycle}, which a template cannot set. */

@@ -42,6 +42,11 @@ public record ObservedCluster(
     return kubernetes.objects();
   }
 
+  /** Returns the cluster's objects of one kind. Pods are not among them. */
+  public Stream<ObservedObject> objects(ObjectKind kind) {
+    return objects().values().stream().filter(object -> object.ref().kind() == kind);
+  }
+
   public Optional<ObservedObject> object(ObjectRef ref) {
     return Optional.ofNullable(objects().get(ref));
   }
@@ -70,6 +75,11 @@ public record ObservedCluster(
   /** Returns the info response of a pod's server; unknown if it was not queried. */
   public Reading<AerospikeNodeInfo> node(String pod) {
     return aerospike.nodes().getOrDefault(pod, new Reading.Unknown<>("not queried"));
+  }
+
+  /** Returns the cluster key that a pod's server reports. */
+  public Reading<String> clusterKey(String pod) {
+    return node(pod).flatMap(info -> info.membership().key());
   }
 
   /** Returns the endpoints of the servers that serve requests. */

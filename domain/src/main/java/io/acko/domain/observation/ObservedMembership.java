@@ -26,6 +26,10 @@ public record ObservedMembership(
     Reading<Boolean> member,
     Reading<String> twins,
     Reading<ClusterStableResponse> stability) {
+
+  /** The value of {@code cluster_key} on a node without a cluster. */
+  public static final String NO_CLUSTER = "0";
+
   /** The value of {@code cluster_duplicate_nodes} if there are no duplicates. */
   public static final String NO_DUPLICATES = "null";
 

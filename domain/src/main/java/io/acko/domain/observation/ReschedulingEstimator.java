@@ -70,8 +70,8 @@ public final class ReschedulingEstimator {
   /** Returns the PersistentVolume names of a pod by PVC name. */
   static SortedMap<String, String> volumes(ObservedCluster cluster, String pod) {
     TreeMap<String, String> volumes = new TreeMap<>();
-    cluster.objects().values().stream()
-        .filter(object -> object.ref().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM)
+    cluster
+        .objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
         .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
         .forEach(
             pvc ->

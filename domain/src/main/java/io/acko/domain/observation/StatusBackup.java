@@ -185,8 +185,8 @@ public final class StatusBackup {
   }
 
   private static Stream<String> values(ObservedCluster observed, String annotation) {
-    return observed.objects().values().stream()
-        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
+    return observed
+        .objects(ObjectKind.CONFIG_MAP)
         .flatMap(object -> object.body().text("metadata", "annotations", annotation).stream());
   }
 }

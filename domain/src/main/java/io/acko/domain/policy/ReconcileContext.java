@@ -1,8 +1,10 @@
 package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
+import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -16,9 +18,11 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.OperationProgress;
 import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -111,6 +115,21 @@ public record ReconcileContext(
 
   public ClusterSpec spec() {
     return resource().spec();
+  }
+
+  /** Returns the StatefulSets of the cluster. */
+  public RackTopology topology() {
+    return RackTopology.of(observed);
+  }
+
+  /** Returns the PVCs of the cluster. */
+  public ClusterPvcs pvcs() {
+    return ClusterPvcs.of(observed);
+  }
+
+  /** Returns whether the cluster is known to be stable. */
+  public boolean isStable() {
+    return DisruptionGuard.checkStable(observed, operatorState, now) instanceof SafetyResult.Safe;
   }
 
   /**

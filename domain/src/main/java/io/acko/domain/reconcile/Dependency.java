@@ -8,7 +8,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import java.util.Optional;
 
@@ -78,7 +77,7 @@ enum Dependency {
     return switch (ref.kind()) {
       case CONFIG_MAP, STATEFUL_SET -> context.names().rackOf(ref);
       default ->
-          ClusterPvcs.of(context.observed()).all().stream()
+          context.pvcs().all().stream()
               .filter(pvc -> pvc.object().ref().equals(ref))
               .map(Pvc::rack)
               .findFirst();

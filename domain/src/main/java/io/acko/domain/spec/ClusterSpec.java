@@ -54,6 +54,9 @@ public record ClusterSpec(
     Optional<String> templateName,
     JsonObject document) {
 
+  /** The maximum cluster size of Community Edition. */
+  public static final int MAX_SIZE = 8;
+
   public ClusterSpec {
     blockedNodes = Collections.unmodifiableSortedSet(new TreeSet<>(blockedNodes));
   }

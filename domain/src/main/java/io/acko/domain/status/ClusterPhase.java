@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The value of {@code status.phase}. All names except {@code Hibernated} come from ACKO. */
 public enum ClusterPhase {
@@ -29,11 +30,6 @@ public enum ClusterPhase {
   }
 
   public static Optional<ClusterPhase> of(String text) {
-    for (ClusterPhase phase : values()) {
-      if (phase.text.equals(text)) {
-        return Optional.of(phase);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(phase -> phase.text.equals(text)).findFirst();
   }
 }

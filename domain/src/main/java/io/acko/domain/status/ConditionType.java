@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The condition types of a cluster, in the order in which they are written. */
 public enum ConditionType {
@@ -43,11 +44,6 @@ public enum ConditionType {
   }
 
   public static Optional<ConditionType> of(String text) {
-    for (ConditionType type : values()) {
-      if (type.text.equals(text)) {
-        return Optional.of(type);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(type -> type.text.equals(text)).findFirst();
   }
 }

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The progress of an on-demand operation, kept until it is removed from the spec.
@@ -47,12 +48,7 @@ public record OperationState(
     }
 
     public static Optional<Stage> of(String text) {
-      for (Stage stage : values()) {
-        if (stage.text.equals(text)) {
-          return Optional.of(stage);
-        }
-      }
-      return Optional.empty();
+      return Stream.of(values()).filter(stage -> stage.text.equals(text)).findFirst();
     }
   }
 

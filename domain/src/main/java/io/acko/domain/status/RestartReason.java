@@ -2,6 +2,7 @@ package io.acko.domain.status;
 
 import io.acko.domain.spec.OperationKind;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Why the operator restarts a pod. All names but the last three come from ACKO. */
 public enum RestartReason {
@@ -26,12 +27,7 @@ public enum RestartReason {
   }
 
   public static Optional<RestartReason> of(String text) {
-    for (RestartReason reason : values()) {
-      if (reason.text.equals(text)) {
-        return Optional.of(reason);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(reason -> reason.text.equals(text)).findFirst();
   }
 
   /** The reason of the restarts that an on-demand operation causes. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Validates the cluster size and the number of pods that may be unavailable at once. */
 final class ClusterSizeRules {
-  private static final int MAX_SIZE = 8;
+
   private static final String SIZE = "spec.size";
   private static final String BATCH = "spec.rollingUpdateBatchSize";
   private static final String UNAVAILABLE = "spec.maxUnavailable";
@@ -30,7 +30,7 @@ final class ClusterSizeRules {
               SIZE,
               "{} exceeds the Community Edition limit of 8 Aerospike nodes",
               "use 8 or less",
-              ifSet().when(spec -> spec.size() > MAX_SIZE)),
+              ifSet().when(spec -> spec.size() > ClusterSpec.MAX_SIZE)),
           ValidationRule.error(
               "cluster-size-missing",
               SIZE,

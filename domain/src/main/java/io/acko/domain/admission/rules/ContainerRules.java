@@ -20,7 +20,7 @@ final class ContainerRules {
           ObjectNames.VOLUMES_CONTAINER,
           ObjectNames.REFILL_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER,
-          "aerospike-prometheus-exporter");
+          ObjectNames.EXPORTER_CONTAINER);
 
   static final List<ValidationRule> ALL =
       List.of(

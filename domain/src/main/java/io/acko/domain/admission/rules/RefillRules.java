@@ -84,9 +84,7 @@ final class RefillRules {
   private static Stream<RuleMatch> tooFewPods(ValidationInput input, SpecField field) {
     ClusterSpec spec = input.cluster();
     int others =
-        spec.racks().stream()
-            .mapToInt(rack -> ServerConfig.of(spec, rack).minClusterSize())
-            .reduce(1, Math::max);
+        ServerConfig.ofRacks(spec).mapToInt(ServerConfig::minClusterSize).reduce(1, Math::max);
     return input.size().stream()
         .filter(size -> size <= others && refilled(input).findAny().isPresent())
         .map(size -> field.invalid(size, others + 1L));

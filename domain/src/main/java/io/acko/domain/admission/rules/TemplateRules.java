@@ -7,6 +7,7 @@ import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 final class TemplateRules {
   private static final String SCHEDULING = "spec.scheduling.";
   private static final Set<String> LEVELS = Set.of("none", "preferred", "required");
-  private static final int MAX_SIZE = 8;
+
   private static final int MAX_DESCRIPTION_LENGTH = 500;
 
   static final List<ValidationRule> ALL =
@@ -42,7 +43,8 @@ final class TemplateRules {
                   "spec.size",
                   "'{}' is not a valid cluster size",
                   "use 1 to 8",
-                  ifNotInRange(1, MAX_SIZE).in(ValidationInput::templateContents, "size"))
+                  ifNotInRange(1, ClusterSpec.MAX_SIZE)
+                      .in(ValidationInput::templateContents, "size"))
               .forClustersAndTemplates(),
           ValidationRule.error(
                   "template-racks-per-node-negative",

@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.conffile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A section of {@code aerospike.conf}.
@@ -23,16 +24,19 @@ public record ConfBlock(String name, List<String> label, List<ConfItem> items) i
     return ConfFile.block(items, key);
   }
 
+  /** Returns the settings that have one of these names, in order. */
+  public Stream<ConfSetting> settings(String... keys) {
+    return items.stream()
+        .filter(ConfSetting.class::isInstance)
+        .map(ConfSetting.class::cast)
+        .filter(setting -> List.of(keys).contains(setting.name()));
+  }
+
   /**
    * Returns the values of the last setting with this name, which is the one that the server uses.
    */
   public Optional<List<String>> values(String key) {
-    return items.stream()
-        .filter(ConfSetting.class::isInstance)
-        .map(ConfSetting.class::cast)
-        .filter(setting -> setting.name().equals(key))
-        .map(ConfSetting::values)
-        .reduce((_, last) -> last);
+    return settings(key).map(ConfSetting::values).reduce((_, last) -> last);
   }
 
   /** Returns this block with more items at the end. */

@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.conffile;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The syntax tree of {@code aerospike.conf}, as {@link ConfWriter} writes it and {@link ConfParser}
@@ -21,11 +22,7 @@ public record ConfFile(List<ConfItem> items) {
 
   /** Returns all top-level blocks with this name, in order. */
   public List<ConfBlock> blocks(String name) {
-    return items.stream()
-        .filter(ConfBlock.class::isInstance)
-        .map(ConfBlock.class::cast)
-        .filter(block -> block.name().equals(name))
-        .toList();
+    return blocks(items, name).toList();
   }
 
   /** Returns this file with the blocks at a path transformed; unchanged if there are none. */
@@ -39,11 +36,14 @@ public record ConfFile(List<ConfItem> items) {
   }
 
   static Optional<ConfBlock> block(List<ConfItem> items, String name) {
+    return blocks(items, name).findFirst();
+  }
+
+  private static Stream<ConfBlock> blocks(List<ConfItem> items, String name) {
     return items.stream()
         .filter(ConfBlock.class::isInstance)
         .map(ConfBlock.class::cast)
-        .filter(block -> block.name().equals(name))
-        .findFirst();
+        .filter(block -> block.name().equals(name));
   }
 
   private static List<ConfItem> changed(

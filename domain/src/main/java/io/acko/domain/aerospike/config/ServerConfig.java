@@ -51,6 +51,11 @@ public record ServerConfig(Optional<JsonObject> document) {
             Optional.of(own.orElse(JsonObject.EMPTY).overlaidBy(rack.aerospikeConfig())));
   }
 
+  /** Returns the configuration of each rack of the spec. */
+  public static Stream<ServerConfig> ofRacks(ClusterSpec spec) {
+    return spec.racks().stream().map(rack -> of(spec, rack));
+  }
+
   /**
    * Returns the configuration hash. It equals ACKO's, so that running pods keep their annotation.
    * Addresses and mesh seeds are excluded, so scaling restarts no pod.

@@ -12,7 +12,6 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Volume;
-import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -78,8 +77,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
     return spec.racks().stream()
             .flatMap(rack -> spec.storageOf(rack).pvcVolumes().stream())
             .anyMatch(Volume::cascadeDelete)
-        || ClusterPvcs.of(context.observed()).all().stream()
-            .anyMatch(pvc -> pvc.isCascadeDeleted(spec));
+        || context.pvcs().all().stream().anyMatch(pvc -> pvc.isCascadeDeleted(spec));
   }
 
   /**
@@ -88,7 +86,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
    */
   private static Optional<PolicyResult> cleanup(ReconcileContext context) {
     List<Pvc> toDelete =
-        ClusterPvcs.of(context.observed()).all().stream()
+        context.pvcs().all().stream()
             .filter(pvc -> pvc.isCascadeDeleted(context.spec()))
             .filter(pvc -> isOurs(context, pvc))
             .toList();
@@ -130,7 +128,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   private static Optional<PolicyResult> deleteStatefulSets(ReconcileContext context) {
-    List<RackStatefulSet> sets = RackTopology.of(context.observed()).statefulSets();
+    List<RackStatefulSet> sets = context.topology().statefulSets();
     List<WriteStep> steps =
         sets.stream()
             .map(RackStatefulSet::object)

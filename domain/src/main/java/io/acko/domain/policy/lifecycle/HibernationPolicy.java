@@ -75,8 +75,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
             .hibernation()
             .filter(one -> one.memberPods().equals(hibernation.memberPods()))
             .isPresent();
-    DisruptionRequest request =
-        DisruptionRequest.hibernate(RackTopology.of(context.observed()).pods());
+    DisruptionRequest request = DisruptionRequest.hibernate(context.topology().pods());
     return switch (DisruptionPlanner.plan(context, request, "Hibernation", stopAll(context))) {
       case PolicyResult.Apply act when written -> act;
       case PolicyResult.Apply _ ->
@@ -90,7 +89,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   private static HibernationState snapshot(ReconcileContext context) {
-    RackTopology topology = RackTopology.of(context.observed());
+    RackTopology topology = context.topology();
     TreeMap<String, Integer> replicas = new TreeMap<>();
     topology
         .statefulSets()
@@ -132,7 +131,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   private static List<WriteStep> toZero(ReconcileContext context) {
-    return RackTopology.of(context.observed()).statefulSets().stream()
+    return context.topology().statefulSets().stream()
         .filter(set -> set.replicas() > 0)
         .map(set -> set.scaleTo(0, "the cluster is hibernating"))
         .toList();

@@ -6,7 +6,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -30,7 +29,7 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<RackStatefulSet> hibernated =
-        RackTopology.of(context.observed()).statefulSets().stream()
+        context.topology().statefulSets().stream()
             .filter(set -> set.hibernatedReplicas() > 0)
             .toList();
     return hibernated.isEmpty() || context.operatorState().hibernation().isPresent()

@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
@@ -16,7 +15,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
@@ -40,8 +38,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   PolicyResult evaluate() {
     List<String> missing = MinClusterSize.missing(context.observed(), hibernation);
     boolean back =
-        RackTopology.of(context.observed()).statefulSets().stream()
-            .allMatch(ResumeFromHibernation::isScaledUp);
+        context.topology().statefulSets().stream().allMatch(ResumeFromHibernation::isScaledUp);
     return back
             && (hibernation.memberPods().isEmpty() || isStable(missing) || mayGoWithout(missing))
         ? done()
@@ -49,9 +46,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean isStable(List<String> missing) {
-    return missing.isEmpty()
-        && DisruptionGuard.checkStable(context.observed(), context.operatorState(), context.now())
-            instanceof SafetyResult.Safe;
+    return missing.isEmpty() && context.isStable();
   }
 
   private boolean mayGoWithout(List<String> missing) {
@@ -79,10 +74,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean isAboutToBeCreated(String name) {
-    return RackTopology.of(context.observed())
-        .forPod(name)
-        .filter(set -> !set.isObserved())
-        .isPresent();
+    return context.topology().forPod(name).filter(set -> !set.isObserved()).isPresent();
   }
 
   private static boolean isScaledUp(RackStatefulSet set) {
@@ -160,8 +152,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private int least() {
-    return context.spec().racks().stream()
-        .mapToInt(rack -> ServerConfig.of(context.spec(), rack).minClusterSize())
+    return ServerConfig.ofRacks(context.spec())
+        .mapToInt(ServerConfig::minClusterSize)
         .max()
         .orElse(1);
   }

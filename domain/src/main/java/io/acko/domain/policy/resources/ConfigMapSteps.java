@@ -37,8 +37,7 @@ final class ConfigMapSteps {
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
             : JsonObject.EMPTY;
     List<WriteStep> steps = new ArrayList<>();
-    List<Rack> racks = new ArrayList<>(context.spec().racks());
-    racks.addAll(RemovedRacks.of(context.observed()));
+    List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {
       Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
       Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, set);
@@ -76,7 +75,7 @@ final class ConfigMapSteps {
    * the remaining pods would, while those are down, form its own cluster and accept writes.
    */
   private static List<String> surplusPods(ReconcileContext context) {
-    return RackTopology.of(context.observed()).statefulSets().stream()
+    return context.topology().statefulSets().stream()
         .flatMap(set -> set.podsIncludingHibernated().stream().skip(set.target()))
         .toList();
   }

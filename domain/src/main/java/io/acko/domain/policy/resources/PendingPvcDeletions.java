@@ -5,7 +5,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LocalPvcs;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
 import java.util.Collections;
@@ -47,7 +46,7 @@ final class PendingPvcDeletions {
 
   private static boolean areOthersReady(
       ReconcileContext context, SortedMap<String, Uid> restarted) {
-    return RackTopology.of(context.observed()).pods().stream()
+    return context.topology().pods().stream()
         .filter(name -> !restarted.containsKey(name))
         .allMatch(
             name -> context.observed().pod(name).filter(ObservedPod::isServerReady).isPresent());

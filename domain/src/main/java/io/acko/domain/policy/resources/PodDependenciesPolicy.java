@@ -23,7 +23,7 @@ public final class PodDependenciesPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    RackTopology topology = RackTopology.of(context.observed());
+    RackTopology topology = context.topology();
     return PolicyResult.of(
         context.observed().pods().stream()
             .filter(PodDependenciesPolicy::isStarting)

@@ -13,7 +13,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +43,9 @@ final class PodServices {
                         ClientServices.apply(
                             context,
                             ServiceManifests.forPod(context.resource(), how, pod, port)))));
-    context.observed().objects().values().stream()
-        .filter(object -> object.ref().kind() == ObjectKind.SERVICE)
+    context
+        .observed()
+        .objects(ObjectKind.SERVICE)
         .filter(object -> context.resource().manages(object))
         .filter(
             object ->
@@ -66,7 +66,8 @@ final class PodServices {
   /** Such a pod may wait for its Service, which {@link PodDependenciesPolicy} would recreate. */
   private static boolean startsWithEarlierSpec(ReconcileContext context, String pod) {
     return context.observed().pod(pod).filter(PodDependenciesPolicy::isStarting).isPresent()
-        && RackTopology.of(context.observed())
+        && context
+            .topology()
             .forPod(pod)
             .flatMap(context::withSpecOf)
             .flatMap(deployed -> deployed.spec().networking().podService())
@@ -82,14 +83,13 @@ final class PodServices {
   private static SortedMap<String, Integer> ports(ReconcileContext context) {
     ClusterSpec spec = context.spec();
     TreeMap<Integer, Integer> byRack = new TreeMap<>();
-    List<Rack> racks = new ArrayList<>(spec.racks());
-    racks.addAll(RemovedRacks.of(context.observed()));
+    List<Rack> racks = RemovedRacks.withDesired(context.observed());
     racks.forEach(rack -> byRack.put(rack.id(), ServerConfig.of(spec, rack).servicePort()));
     TreeMap<String, Integer> ports = new TreeMap<>();
     for (ObservedPod pod : context.observed().pods()) {
       ports.put(pod.name(), byRack.getOrDefault(pod.rack(), pod.network().servicePort()));
     }
-    for (RackStatefulSet set : RackTopology.of(context.observed()).statefulSets()) {
+    for (RackStatefulSet set : context.topology().statefulSets()) {
       Optional<Integer> port = Optional.ofNullable(byRack.get(set.id()));
       set.podsIncludingHibernated().forEach(pod -> port.ifPresent(known -> ports.put(pod, known)));
     }

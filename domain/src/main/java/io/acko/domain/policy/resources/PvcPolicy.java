@@ -1,7 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ObservedCluster;
@@ -41,8 +39,8 @@ public final class PvcPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
-    RackTopology topology = RackTopology.of(context.observed());
+    ClusterPvcs pvcs = context.pvcs();
+    RackTopology topology = context.topology();
     List<WriteStep> kept = keep(context.observed());
     List<Pvc> left =
         pvcs.all().stream().filter(pvc -> isAbandoned(context, topology, pvc)).toList();
@@ -131,8 +129,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   private static boolean isSafeToDelete(ReconcileContext context) {
     return context.operatorState().disruption().scaleDown().isEmpty()
         && context.operatorState().disruption().scaleDownRollback().isEmpty()
-        && DisruptionGuard.checkStable(context.observed(), context.operatorState(), context.now())
-            instanceof SafetyResult.Safe;
+        && context.isStable();
   }
 
   private static boolean isAbandoned(ReconcileContext context, RackTopology topology, Pvc pvc) {

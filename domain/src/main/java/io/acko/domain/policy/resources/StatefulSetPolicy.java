@@ -21,7 +21,6 @@ import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.AckoPodSpecHashAlias;
 import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
    */
   private static List<WriteStep> removedRack(ReconcileContext context, Rack rack) {
     ObjectRef ref = context.names().statefulSet(rack.id());
-    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
+    Optional<RackStatefulSet> set = context.topology().forRack(rack.id());
     JsonArray pvcs =
         StatefulSetManifest.claimTemplates(
             context.resource(),
@@ -96,7 +95,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   /** The hibernated replica count is removed in the same write that restores the replicas. */
   private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
-    Optional<RackStatefulSet> set = RackTopology.of(context.observed()).forRack(rack.id());
+    Optional<RackStatefulSet> set = context.topology().forRack(rack.id());
     JsonObject adopted =
         AckoPodSpecHashAlias.annotations(
             context.resource(), rack, set.map(RackStatefulSet::object));

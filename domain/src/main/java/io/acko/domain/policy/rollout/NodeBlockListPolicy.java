@@ -47,7 +47,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   private static List<ObservedPod> blockedPods(ReconcileContext context) {
     Set<String> blocked = context.spec().blockedNodes();
     List<ObservedPod> all =
-        RackTopology.of(context.observed()).statefulSets().stream()
+        context.topology().statefulSets().stream()
             .flatMap(set -> set.pods().reversed().stream())
             .flatMap(name -> context.observed().pod(name).stream())
             .filter(pod -> !pod.terminating() && pod.isOnAnyNodeOf(blocked))

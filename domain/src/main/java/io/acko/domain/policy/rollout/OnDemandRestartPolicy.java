@@ -8,7 +8,6 @@ import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.RestartReason;
@@ -53,7 +52,7 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
    * first, then those that may lack writes because they ran out of blocks.
    */
   private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
-    return RackTopology.of(context.observed()).statefulSets().stream()
+    return context.topology().statefulSets().stream()
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> context.observed().pod(name).stream())
         .filter(pod -> !pod.terminating() && run.isPending(pod.name(), pod.uid()))

@@ -62,7 +62,7 @@ record RollingRestartPlan(
     Optional<RestartReason> requested =
         state
             .operation()
-            .filter(run -> run.isInProgress() && run.isPending(pod.name(), pod.uid()))
+            .filter(run -> run.isPending(pod.name(), pod.uid()))
             .map(run -> RestartReason.of(run.kind()));
     return requested.isEmpty()
             && pod.isOnAnyNodeOf(observed.resource().spec().blockedNodes())
@@ -185,7 +185,7 @@ record RollingRestartPlan(
    */
   static boolean wouldFallBelowMinClusterSize(ObservedCluster observed) {
     return observed.resource().appliedSpec().stream()
-        .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack)))
+        .flatMap(ServerConfig::ofRacks)
         .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
   }
 }

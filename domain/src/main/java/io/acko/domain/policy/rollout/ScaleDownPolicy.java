@@ -23,7 +23,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    RackTopology topology = RackTopology.of(context.observed());
+    RackTopology topology = context.topology();
     return cleanup(context, topology)
         .or(() -> removal(context, topology))
         .or(

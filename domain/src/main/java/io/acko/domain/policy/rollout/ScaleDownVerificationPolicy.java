@@ -45,7 +45,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
 
   /** Restores a pod whose removal lost records, regardless of the current spec. */
   private static Optional<PolicyResult> restore(ReconcileContext context) {
-    RackTopology topology = RackTopology.of(context.observed());
+    RackTopology topology = context.topology();
     return context
         .operatorState()
         .disruption()
@@ -126,7 +126,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   private static Stream<HostAndPort> seeds(
       ReconcileContext context, ScaleDownProgress scaleDown, String pod) {
     Rack rack =
-        RackTopology.of(context.observed())
+        context
+            .topology()
             .named(scaleDown.scaleDown().statefulSet())
             .flatMap(RackStatefulSet::rack)
             .orElse(Rack.IMPLICIT);

@@ -22,7 +22,7 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
     if (context.spec().size() != 1 || !lowersFactor(context)) {
       return new PolicyResult.InSync();
     }
-    RackTopology topology = RackTopology.of(context.observed());
+    RackTopology topology = context.topology();
     if (SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())) {
       return topology.statefulSets().stream()
           .filter(set -> set.surplus() > 0)
@@ -47,7 +47,7 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
   /** The ConfigMaps cover the case that no node responds. */
   private static boolean lowersFactor(ReconcileContext context) {
     Stream<ReplicationFactors> inFiles =
-        RackTopology.of(context.observed()).statefulSets().stream()
+        context.topology().statefulSets().stream()
             .flatMap(set -> context.owned(context.names().configMap(set.id())).stream())
             .map(context::replicationFactorsIn);
     Stream<ReplicationFactors> running =

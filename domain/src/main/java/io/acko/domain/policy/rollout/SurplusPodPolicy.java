@@ -8,7 +8,6 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RackTopology;
 
 /**
  * Removes a surplus pod that serves no requests before any other change: a pod that is Pending,
@@ -23,7 +22,7 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
         || context.operatorState().hibernation().isPresent()) {
       return new PolicyResult.InSync();
     }
-    return RackTopology.of(context.observed()).statefulSets().stream()
+    return context.topology().statefulSets().stream()
         .filter(set -> set.surplus() > 0)
         .filter(set -> goesFirst(context.observed(), set))
         // Later stages may have to clear the blocker, so they must not wait for it.

@@ -28,8 +28,8 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
    * one.
    */
   boolean configMapsDiffer() {
-    return observed().objects().values().stream()
-        .filter(object -> object.ref().kind() == ObjectKind.CONFIG_MAP)
+    return observed()
+        .objects(ObjectKind.CONFIG_MAP)
         .filter(object -> isOfARack(object.ref()))
         .map(context::replicationFactorsIn)
         .anyMatch(desired::differFrom);

@@ -14,7 +14,6 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
-import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -88,7 +87,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   /** The safety checks would catch this too, but only after the second replicas are gone. */
   private static Stream<String> reducedToOneReplica(ReconcileContext context) {
-    return RackTopology.of(context.observed()).statefulSets().stream()
+    return context.topology().statefulSets().stream()
                 .allMatch(set -> set.replicas() <= set.target())
             || SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())
         ? Stream.empty()
@@ -98,7 +97,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   }
 
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
-    return RackTopology.of(context.observed()).statefulSets().stream()
+    return context.topology().statefulSets().stream()
         .flatMap(
             set ->
                 context
@@ -173,7 +172,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static boolean runsAThirdConfiguration(ReconcileContext context, ClusterSpec before) {
     List<String> known =
         Stream.of(before, context.spec())
-            .flatMap(spec -> spec.racks().stream().map(rack -> ServerConfig.of(spec, rack).hash()))
+            .flatMap(spec -> ServerConfig.ofRacks(spec).map(ServerConfig::hash))
             .toList();
     return context.operatorState().hibernation().isEmpty()
         && context.observed().pods().stream()

@@ -13,7 +13,6 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -63,7 +62,7 @@ public final class PdbPolicy implements ReconcilePolicy {
     boolean needed =
         budget.isPresent()
             || (!context.spec().disruptionBudgetDisabled()
-                && !RackTopology.of(context.observed()).pods().isEmpty()
+                && !context.topology().pods().isEmpty()
                 && rackPdbs(context).findAny().isEmpty());
     return needed
         ? kept(

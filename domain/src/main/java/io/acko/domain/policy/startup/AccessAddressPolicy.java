@@ -7,7 +7,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.AccessAddressResolver;
-import io.acko.domain.state.topology.RackTopology;
 import java.util.Optional;
 
 /**
@@ -31,7 +30,8 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
 
   /** The addresses must be those that the pod's configuration file has placeholders for. */
   private static Optional<String> addresses(ReconcileContext context, ObservedPod pod) {
-    return RackTopology.of(context.observed())
+    return context
+        .topology()
         .forRack(pod.rack())
         .flatMap(context::withSpecOf)
         .or(() -> Optional.of(context).filter(_ -> !context.specUnverified()))

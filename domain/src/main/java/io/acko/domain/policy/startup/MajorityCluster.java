@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  * @param all the membership reported by each responding node
  */
 record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
-  private static final String NO_CLUSTER = "0";
 
   MajorityCluster {
     all = List.copyOf(all);
@@ -46,7 +45,9 @@ record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
   /** Returns the cluster key if the node is known to be a member. */
   private static Optional<String> joined(ObservedMembership one) {
     return one.member().is(true)
-        ? one.key().known().filter(key -> !key.isEmpty() && !key.equals(NO_CLUSTER))
+        ? one.key()
+            .known()
+            .filter(key -> !key.isEmpty() && !key.equals(ObservedMembership.NO_CLUSTER))
         : Optional.empty();
   }
 

@@ -82,16 +82,11 @@ public final class RefillPolicy implements ReconcilePolicy {
     Optional<String> key =
         refill.peers().keySet().stream()
             .findFirst()
-            .flatMap(peer -> observed.node(peer).flatMap(node -> node.membership().key()).known());
+            .flatMap(peer -> observed.clusterKey(peer).known());
     List<AerospikeEndpoint> members =
         observed.startedServers().stream()
             .filter(server -> !server.pod().equals(refill.pod()))
-            .filter(
-                server ->
-                    key.filter(
-                            observed.node(server.pod()).flatMap(node -> node.membership().key())
-                                ::is)
-                        .isPresent())
+            .filter(server -> key.filter(observed.clusterKey(server.pod())::is).isPresent())
             .toList();
     List<AerospikeNodeInfo> nodes =
         members.stream().flatMap(server -> observed.node(server.pod()).known().stream()).toList();

@@ -45,8 +45,8 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
-    RackTopology topology = RackTopology.of(context.observed());
+    ClusterPvcs pvcs = context.pvcs();
+    RackTopology topology = context.topology();
     List<WriteStep> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {
       if (!pod.terminating()) {

@@ -117,11 +117,7 @@ record BlockedDisruption(String reason, String message) {
 
   /** Returns when the oldest wait becomes overdue; empty without a wait or if already reported. */
   static Optional<Instant> overdueAt(ClusterStatus status) {
-    boolean reported =
-        status
-            .condition(ConditionType.DISRUPTION_OVERDUE)
-            .filter(condition -> condition.status() == Status.TRUE)
-            .isPresent();
+    boolean reported = status.trueCondition(ConditionType.DISRUPTION_OVERDUE).isPresent();
     return reported ? Optional.empty() : since(status).map(time -> time.plus(OVERDUE_AFTER));
   }
 

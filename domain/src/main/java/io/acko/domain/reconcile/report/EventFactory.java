@@ -327,7 +327,7 @@ public final class EventFactory {
     Optional<Condition> restart =
         after
             .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(condition -> condition.reason().equals("RestartFailed"));
+            .filter(condition -> condition.reason().equals(BlockedDisruption.RESTART_FAILED));
     if (failed.isEmpty()) {
       return restart
           .filter(_ -> before.trueCondition(ConditionType.DISRUPTION_BLOCKED).isEmpty())

@@ -152,6 +152,6 @@ final class MemberTracker {
   }
 
   private Optional<String> key(String name) {
-    return observed.node(name).flatMap(node -> node.membership().key()).known();
+    return observed.clusterKey(name).known();
   }
 }

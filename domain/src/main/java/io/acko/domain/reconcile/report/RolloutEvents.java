@@ -22,7 +22,7 @@ final class RolloutEvents {
   private static final Set<String> NOT_A_DEFERRAL =
       Set.of(
           SafetyCheck.UPDATED_PODS_READY.reason(),
-          "GenerationNotObserved",
+          SafetyCheck.GENERATION_OBSERVED.reason(),
           SafetyCheck.STATEFULSETS_OBSERVED.reason(),
           BlockedDisruption.RESTART_FAILED);
 

@@ -26,8 +26,6 @@ import java.util.stream.IntStream;
  * waits until stale PVCs are deleted or approved for reuse.
  */
 public final class ScaleUpCalculator {
-  /** The maximum cluster size of Community Edition. */
-  public static final int MAX_NODES = 8;
 
   private ScaleUpCalculator() {}
 
@@ -86,7 +84,7 @@ public final class ScaleUpCalculator {
             .lastStable()
             .map(stable -> stable.pods().keySet())
             .orElse(Collections.emptySortedSet());
-    return IntStream.rangeClosed(1, MAX_NODES)
+    return IntStream.rangeClosed(1, ClusterSpec.MAX_SIZE)
         .filter(count -> known.contains(pod + (count - 1)))
         .max()
         .orElse(0);
@@ -95,7 +93,7 @@ public final class ScaleUpCalculator {
   private static List<Integer> scaledUp(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     RackTopology topology = RackTopology.of(observed);
-    int room = MAX_NODES - occupiedSlots(topology, observed);
+    int room = ClusterSpec.MAX_SIZE - occupiedSlots(topology, observed);
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
       Optional<RackStatefulSet> set = topology.forRack(spec.racks().get(i).id());

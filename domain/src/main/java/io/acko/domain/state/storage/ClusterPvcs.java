@@ -5,12 +5,10 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The PVCs of a cluster: those labelled with its UID, and those whose full name matches one of its
@@ -63,7 +61,7 @@ public record ClusterPvcs(List<Pvc> all) {
                     .equals(Optional.of(observed.resource().key().name())))
         .flatMap(
             set ->
-                templates(set)
+                set.pvcTemplateNames()
                     .flatMap(volume -> claim(object, volume, set.id(), set.name()).stream()))
         .findFirst();
   }
@@ -76,20 +74,10 @@ public record ClusterPvcs(List<Pvc> all) {
             .asInteger()
             .filter(ordinal -> name.equals(prefix + ordinal))
             .map(ordinal -> new Pvc(object, volume, rack, set, ordinal))
-        : none();
-  }
-
-  /** Returns the names of the PVC templates of a StatefulSet. */
-  static Stream<String> templates(RackStatefulSet set) {
-    return set.object().body().map("spec").list("volumeClaimTemplates").maps().stream()
-        .flatMap(template -> template.text("metadata", "name").stream());
+        : Optional.empty();
   }
 
   private static Optional<String> label(ObservedObject object, String label) {
     return object.body().text("metadata", "labels", label);
-  }
-
-  private static Optional<Pvc> none() {
-    return Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package io.acko.domain.state.storage;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -58,12 +57,8 @@ public record MetadataStorage(
   public static Stream<String> dataFiles(ConfFile conf) {
     return conf.blocks("namespace").stream()
         .flatMap(namespace -> namespace.block("storage-engine").stream())
-        .flatMap(engine -> engine.items().stream())
-        .flatMap(
-            item ->
-                item instanceof ConfSetting setting && setting.name().equals("file")
-                    ? setting.values().stream()
-                    : Stream.empty());
+        .flatMap(engine -> engine.settings("file"))
+        .flatMap(setting -> setting.values().stream());
   }
 
   /** Returns whether a pod writes its metadata there. One with an older template may not. */

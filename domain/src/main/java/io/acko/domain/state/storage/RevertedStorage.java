@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
-import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
@@ -19,7 +18,6 @@ import io.acko.domain.status.DisruptionState;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -128,9 +126,8 @@ public record RevertedStorage(String namespace, String problem) {
   private static NamespaceStorage storageOf(ConfBlock namespace, Storage storage) {
     List<StorageLocation> files =
         namespace.block("storage-engine").stream()
-            .flatMap(engine -> engine.items().stream())
-            .flatMap(item -> item instanceof ConfSetting one ? Stream.of(one) : Stream.empty())
-            .filter(one -> Set.of("file", "device").contains(one.name()) && !one.values().isEmpty())
+            .flatMap(engine -> engine.settings("file", "device"))
+            .filter(one -> !one.values().isEmpty())
             .map(one -> StorageLocation.of(one.values().getLast(), storage))
             .toList();
     return new NamespaceStorage(

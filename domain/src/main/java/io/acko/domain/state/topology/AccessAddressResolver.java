@@ -13,7 +13,6 @@ import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -148,8 +147,7 @@ public final class AccessAddressResolver {
 
   private List<AccessAddressSource> sources(int id) {
     ClusterSpec spec = observed.resource().spec();
-    List<Rack> racks = new ArrayList<>(spec.racks());
-    racks.addAll(RemovedRacks.of(observed));
+    List<Rack> racks = RemovedRacks.withDesired(observed);
     return racks.stream()
         .filter(rack -> rack.id() == id)
         .findFirst()

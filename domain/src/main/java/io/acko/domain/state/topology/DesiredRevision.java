@@ -12,7 +12,6 @@ import io.acko.domain.status.RestartReason;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The revision that a StatefulSet would give a new pod.
@@ -93,7 +92,8 @@ public record DesiredRevision(
    * spec is neither the current nor the applied one.
    */
   public String requestedImage(ClusterResource resource, ObservedPod pod) {
-    return Stream.concat(Stream.of(resource.spec()), resource.appliedSpec().stream())
+    return resource
+        .desiredAndAppliedSpecs()
         .filter(
             spec ->
                 spec.rack(pod.rack())

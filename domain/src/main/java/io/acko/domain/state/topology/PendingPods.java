@@ -294,8 +294,7 @@ public final class PendingPods {
   }
 
   private Stream<ObservedObject> pvcs(RackStatefulSet set, String pod) {
-    return set.object().body().map("spec").list("volumeClaimTemplates").maps().stream()
-        .flatMap(template -> template.text("metadata", "name").stream())
+    return set.pvcTemplateNames()
         .flatMap(volume -> observed.object(ObjectNames.pvc(volume, pod)).stream());
   }
 

@@ -13,6 +13,7 @@ import io.acko.domain.status.HibernationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The StatefulSet of a rack.
@@ -89,6 +90,12 @@ public record RackStatefulSet(
   /** Returns the pod names by ordinal, including hibernated ones. */
   public List<String> podsIncludingHibernated() {
     return named(name(), replicasIncludingHibernated());
+  }
+
+  /** Returns the names of its PVC templates. */
+  public Stream<String> pvcTemplateNames() {
+    return object.body().map("spec").list("volumeClaimTemplates").maps().stream()
+        .flatMap(template -> template.text("metadata", "name").stream());
   }
 
   /** Returns the pod that a scale-down removes next. */

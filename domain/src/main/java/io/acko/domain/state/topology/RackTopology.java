@@ -71,6 +71,11 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return statefulSets.stream().filter(set -> set.name().equals(name)).findFirst();
   }
 
+  /** Returns whether a StatefulSet has fewer replicas, hibernated ones included, or is gone. */
+  public boolean isScaledBelow(String name, int replicas) {
+    return named(name).filter(set -> set.replicasIncludingHibernated() >= replicas).isEmpty();
+  }
+
   /** Returns the names of all pods that the replica counts call for. */
   public List<String> pods() {
     List<String> pods = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.acko.domain.state.topology;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Rack;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds racks that were removed from the spec but still have pods, with their last applied
@@ -19,6 +20,12 @@ public final class RemovedRacks {
         .filter(set -> set.rack().isEmpty())
         .filter(set -> set.replicasIncludingHibernated() > 0 && !set.object().terminating())
         .map(set -> rack(set.id(), observed))
+        .toList();
+  }
+
+  /** Returns the racks of the spec, followed by the removed ones. */
+  public static List<Rack> withDesired(ObservedCluster observed) {
+    return Stream.concat(observed.resource().spec().racks().stream(), of(observed).stream())
         .toList();
   }
 

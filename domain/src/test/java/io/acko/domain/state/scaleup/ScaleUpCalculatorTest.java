@@ -25,7 +25,7 @@ class ScaleUpCalculatorTest {
           int sum = replicas.stream().mapToInt(Integer::intValue).sum();
           assertThat(from + sum)
               .as("%d in rack 0 and %s in %d racks of %d", from, replicas, racks, to)
-              .isEqualTo(Math.min(ScaleUpCalculator.MAX_NODES, from + to));
+              .isEqualTo(Math.min(ClusterSpec.MAX_SIZE, from + to));
         }
       }
     }
