@@ -79,16 +79,13 @@ public final class BackupLoop {
       return;
     }
     Instant now = time.now();
-    while (!executor.isSaturated()) {
-      Optional<BackupKey> due = queue.take(now);
-      if (due.isEmpty()) {
-        break;
-      }
-      BackupKey key = due.get();
-      executor.start(new ClusterKey(key.namespace(), key.name()), () -> ended(key, run(key)));
-    }
-    ReconcileLoop.wakeUp(queue, Requeue.ON_CHANGE, now)
-        .ifPresent(at -> executor.wakeAt(at, this::dispatch));
+    queue.startDue(
+        executor,
+        now,
+        key ->
+            executor.start(
+                new ClusterKey(key.namespace(), key.name()), () -> ended(key, run(key))));
+    queue.wakeUp(Requeue.ON_CHANGE, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
   }
 
   /** An unexpected exception must not stop the reconciliation of a resource permanently. */

@@ -10,7 +10,6 @@ import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +25,6 @@ import java.util.TreeSet;
  * coalesced and their delay is measured.
  */
 public final class ReconcileLoop {
-  /** The longest timer. It bounds the delay after the wall clock jumps forward. */
-  static final Duration MAX_TIMER = Duration.ofMinutes(1);
-
-  /** How soon the loop asks a saturated executor again, unless a reconcile ends earlier. */
-  static final Duration SATURATED_RETRY = Duration.ofMillis(20);
 
   private final ReconcileCluster reconcile;
   private final ReconcileExecutor executor;
@@ -126,30 +120,18 @@ public final class ReconcileLoop {
       return;
     }
     Instant now = time.now();
-    for (Optional<ClusterKey> due = take(now); due.isPresent(); due = take(now)) {
-      ClusterKey key = due.get();
-      polls.remove(key);
-      // Read here, because the executor cannot see a reconcile that waits for this lock.
-      ReconcileMemory memory = memoryOf(key);
-      executor.start(key, () -> ended(key, reconcile.run(key, memory)));
-    }
+    queue.startDue(executor, now, this::start);
     startPolls(now);
     Requeue nextPoll =
         polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL));
-    wakeUp(queue, nextPoll, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
+    queue.wakeUp(nextPoll, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
   }
 
-  /** Returns when a loop must look at its queue again. What is due now waits for the executor. */
-  static Optional<Instant> wakeUp(WorkQueue<?> queue, Requeue other, Instant now) {
-    Instant latest = now.plus(MAX_TIMER);
-    return new Requeue(queue.nextDue().map(at -> at.isAfter(now) ? at : now.plus(SATURATED_RETRY)))
-        .or(other)
-        .at()
-        .map(at -> at.isAfter(latest) ? latest : at);
-  }
-
-  private Optional<ClusterKey> take(Instant now) {
-    return executor.isSaturated() ? Optional.empty() : queue.take(now);
+  private void start(ClusterKey key) {
+    polls.remove(key);
+    // Read here, because the executor cannot see a reconcile that waits for this lock.
+    ReconcileMemory memory = memoryOf(key);
+    executor.start(key, () -> ended(key, reconcile.run(key, memory)));
   }
 
   /**

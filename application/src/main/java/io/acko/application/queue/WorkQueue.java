@@ -1,5 +1,6 @@
 package io.acko.application.queue;
 
+import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.domain.plan.Requeue;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,12 @@ final class WorkQueue<K extends Comparable<K>> {
 
   /** A larger backward step of the clock is treated as a clock adjustment. */
   static final Duration CLOCK_STEP_THRESHOLD = Duration.ofSeconds(5);
+
+  /** The longest timer. It bounds the delay after the wall clock jumps forward. */
+  static final Duration MAX_TIMER = Duration.ofMinutes(1);
+
+  /** How soon a loop asks a saturated executor again, unless a reconcile ends earlier. */
+  static final Duration SATURATED_RETRY = Duration.ofMillis(20);
 
   private final Map<K, Entry> entries = new TreeMap<>();
 
@@ -114,6 +122,29 @@ final class WorkQueue<K extends Comparable<K>> {
   /** Returns the earliest due time. */
   Optional<Instant> nextDue() {
     return first().map(DueTime::at);
+  }
+
+  /** Takes the due resources and passes each to {@code start}, until the executor is saturated. */
+  void startDue(ReconcileExecutor executor, Instant now, Consumer<K> start) {
+    while (!executor.isSaturated()) {
+      Optional<K> due = take(now);
+      if (due.isEmpty()) {
+        return;
+      }
+      start.accept(due.get());
+    }
+  }
+
+  /**
+   * Returns when the loop must call {@link #startDue} again, or {@code other} if that is earlier.
+   * What is due now waits for the executor.
+   */
+  Optional<Instant> wakeUp(Requeue other, Instant now) {
+    Instant limit = now.plus(MAX_TIMER);
+    return new Requeue(nextDue().map(at -> at.isAfter(now) ? at : now.plus(SATURATED_RETRY)))
+        .or(other)
+        .at()
+        .map(at -> at.isAfter(limit) ? limit : at);
   }
 
   private Optional<DueTime<K>> first() {

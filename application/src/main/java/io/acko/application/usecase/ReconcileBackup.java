@@ -30,9 +30,6 @@ import java.util.Optional;
 /** Use case: reconciles one backup, restore or schedule. */
 public final class ReconcileBackup {
 
-  private static final StepOutcome NOT_LEADER =
-      new StepOutcome.Conflict("this replica is no longer the leader");
-
   private final BackupPlanner planner;
   private final BackupRepository resources;
   private final JobRepository jobs;
@@ -77,7 +74,7 @@ public final class ReconcileBackup {
   /** Reads, plans and writes. */
   public Result run(BackupKey key) {
     if (!leader.isLeader()) {
-      return new Interrupted(NOT_LEADER);
+      return new Interrupted(StepOutcome.Conflict.NOT_LEADER);
     }
     return switch (resources.read(key)) {
       case ReadResult.NotFound<BackupResource> _ -> new Finished(Requeue.ON_CHANGE);
@@ -138,7 +135,8 @@ public final class ReconcileBackup {
     BackupPlan plan = planner.plan(observed);
     BackupResource written = observed.resource();
     for (BackupWrite write : plan.writes()) {
-      StepOutcome outcome = leader.isLeader() ? perform(write, written.metadata()) : NOT_LEADER;
+      StepOutcome outcome =
+          leader.isLeader() ? perform(write, written.metadata()) : StepOutcome.Conflict.NOT_LEADER;
       if (!outcome.succeeded()) {
         if (write.isFailureReported()
             && observed.rejection().isEmpty()

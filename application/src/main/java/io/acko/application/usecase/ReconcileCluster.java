@@ -33,8 +33,6 @@ import java.util.function.Supplier;
 
 /** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
 public final class ReconcileCluster {
-  private static final StepOutcome NOT_LEADER =
-      new StepOutcome.Conflict("this replica is no longer the leader");
 
   private final ReconcilePlanner reconciler;
   private final ClusterObserver observer;
@@ -148,14 +146,15 @@ public final class ReconcileCluster {
 
   /** Skips the write if this replica may have lost the Lease. */
   private IoResponse fenced(Supplier<StepOutcome> write) {
-    return new IoResponse.Executed(leader.isLeader() ? write.get() : NOT_LEADER);
+    return new IoResponse.Executed(
+        leader.isLeader() ? write.get() : StepOutcome.Conflict.NOT_LEADER);
   }
 
   /** Sends the commands in order. Stops if a node fails or the Lease is lost. */
   private StepOutcome sendCommands(WriteStep.SendInfoCommands step, Duration timeout) {
     for (AdminCommand order : step.commands()) {
       if (!leader.isLeader()) {
-        return NOT_LEADER;
+        return StepOutcome.Conflict.NOT_LEADER;
       }
       for (var response : commander.execute(step.nodes(), order, timeout).entrySet()) {
         Optional<String> problem = problem(order, response.getKey(), response.getValue());

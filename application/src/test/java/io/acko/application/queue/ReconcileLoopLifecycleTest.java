@@ -60,7 +60,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
     forward();
     forward();
     assertThat(started).isEmpty();
-    assertThat(loop.queueState().overdue()).isEqualTo(ReconcileLoop.SATURATED_RETRY);
+    assertThat(loop.queueState().overdue()).isEqualTo(WorkQueue.SATURATED_RETRY);
 
     saturated = false;
     forward();

@@ -87,7 +87,7 @@ class ReconcileLoopTest {
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();
-    assertThat(wakeAt).contains(now.plus(ReconcileLoop.MAX_TIMER));
+    assertThat(wakeAt).contains(now.plus(WorkQueue.MAX_TIMER));
     now = now.plus(Duration.ofDays(1));
     wake.run();
     assertThat(keys).hasSize(2);

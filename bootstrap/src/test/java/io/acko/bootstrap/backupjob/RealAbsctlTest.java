@@ -212,8 +212,10 @@ class RealAbsctlTest {
     replaceServer(120);
 
     assertThat(backup.namespaces().getFirst().dataBytes()).isBetween(200_000L, 400_000L);
-    assertThat(backup.namespaces().getFirst().indexes()).isOne();
+
     String directory = s3 ? store.remote("shop/demo") : runner.volume().toString();
+    assertThat(runner.shell("rclone cat --include manifest.json " + directory))
+        .contains("\"indexes\":1,");
     assertThat(runner.shell("rclone size --json --include '*.asb' " + directory))
         .contains("\"bytes\":" + backup.sizeBytes() + ",");
     assertThat(run(new JobTask.Find(Optional.empty()))).isEqualTo(new JobResult.Found(backup));

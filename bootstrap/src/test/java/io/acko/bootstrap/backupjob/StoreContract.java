@@ -14,6 +14,7 @@ import io.acko.domain.json.JsonParser;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.status.BackupSummary;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -126,8 +127,8 @@ abstract class StoreContract {
                 "8.1.1.1",
                 13,
                 List.of(
-                    new StoredBackup.Namespace("test", 100, 9_000_000_000L, 0),
-                    new StoredBackup.Namespace("cache", 0, 0, 0))));
+                    new BackupSummary.Namespace("test", 100, 9_000_000_000L),
+                    new BackupSummary.Namespace("cache", 0, 0))));
     assertThat(run(NEWEST)).isEqualTo(new JobResult.Found(backup));
     assertThat(restore(backup.id()))
         .isEqualTo(

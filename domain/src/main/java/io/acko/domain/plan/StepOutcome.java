@@ -39,7 +39,10 @@ public sealed interface StepOutcome {
   record Unchanged() implements StepOutcome {}
 
   /** The object changed concurrently, or this replica lost leadership. Not counted as a failure. */
-  record Conflict(String message) implements StepOutcome {}
+  record Conflict(String message) implements StepOutcome {
+    /** The write was not sent, because this replica may have lost the Lease. */
+    public static final Conflict NOT_LEADER = new Conflict("this replica is no longer the leader");
+  }
 
   /**
    * The step must be retried later, for example because a PDB denied an eviction or an Aerospike

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * What the safety checks need to know about the cluster's past.
@@ -58,137 +59,55 @@ public record DisruptionState(
 
   /** Records a stable cluster and clears the lost nodes. */
   public DisruptionState withStable(StableClusterSnapshot stable) {
-    return new DisruptionState(
-        Optional.of(stable),
-        Collections.emptySortedMap(),
-        current,
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(
+        copy -> {
+          copy.lastStable = Optional.of(stable);
+          copy.lostNodes = Collections.emptySortedMap();
+        });
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */
   public DisruptionState withLostNodes(Map<String, LostNode> added) {
     TreeMap<String, LostNode> all = new TreeMap<>(added);
     all.putAll(lostNodes);
-    return new DisruptionState(
-        lastStable,
-        all,
-        current,
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.lostNodes = all);
   }
 
   public DisruptionState withCurrent(CurrentDisruption next) {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        Optional.of(next),
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.current = Optional.of(next));
   }
 
   public DisruptionState withoutCurrent() {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        Optional.empty(),
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.current = Optional.empty());
   }
 
   /** Records that a scale-down has started. It replaces the current disruption. */
   public DisruptionState withScaleDown(ScaleDownProgress started) {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        Optional.empty(),
-        Optional.of(started),
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(
+        copy -> {
+          copy.current = Optional.empty();
+          copy.scaleDown = Optional.of(started);
+        });
   }
 
   public DisruptionState withoutScaleDown() {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        current,
-        Optional.empty(),
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.scaleDown = Optional.empty());
   }
 
   public DisruptionState withScaleDownRollback(Optional<ScaleDownRollback> next) {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        current,
-        scaleDown,
-        next,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.scaleDownRollback = next);
   }
 
   public DisruptionState withCancelled(List<CurrentDisruption> all) {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        current,
-        scaleDown,
-        scaleDownRollback,
-        all,
-        ineffectiveRestarts,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.cancelled = all);
   }
 
   public DisruptionState withIneffectiveRestarts(SortedMap<String, String> all) {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        current,
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        all,
-        refill,
-        outOfBlocks);
+    return with(copy -> copy.ineffectiveRestarts = all);
   }
 
   public DisruptionState withRefill(Refill next) {
-    return new DisruptionState(
-        lastStable,
-        lostNodes,
-        current,
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        Optional.of(next),
-        outOfBlocks);
+    return with(copy -> copy.refill = Optional.of(next));
   }
 
   /** Returns whether the pod with this UID has run out of free blocks in any namespace. */
@@ -197,15 +116,34 @@ public record DisruptionState(
   }
 
   public DisruptionState withOutOfBlocks(SortedMap<String, List<Uid>> all) {
+    return with(copy -> copy.outOfBlocks = all);
+  }
+
+  private DisruptionState with(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
     return new DisruptionState(
-        lastStable,
-        lostNodes,
-        current,
-        scaleDown,
-        scaleDownRollback,
-        cancelled,
-        ineffectiveRestarts,
-        refill,
-        all);
+        copy.lastStable,
+        copy.lostNodes,
+        copy.current,
+        copy.scaleDown,
+        copy.scaleDownRollback,
+        copy.cancelled,
+        copy.ineffectiveRestarts,
+        copy.refill,
+        copy.outOfBlocks);
+  }
+
+  /** A mutable copy of the components. */
+  private final class Builder {
+    Optional<StableClusterSnapshot> lastStable = lastStable();
+    SortedMap<String, LostNode> lostNodes = lostNodes();
+    Optional<CurrentDisruption> current = current();
+    Optional<ScaleDownProgress> scaleDown = scaleDown();
+    Optional<ScaleDownRollback> scaleDownRollback = scaleDownRollback();
+    List<CurrentDisruption> cancelled = cancelled();
+    SortedMap<String, String> ineffectiveRestarts = ineffectiveRestarts();
+    Optional<Refill> refill = refill();
+    SortedMap<String, List<Uid>> outOfBlocks = outOfBlocks();
   }
 }

@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.status.BackupSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -210,11 +211,8 @@ public final class JobResults {
         report.list("namespaces").maps().stream()
             .map(
                 one ->
-                    new StoredBackup.Namespace(
-                        text(one, "name"),
-                        number(one, "records"),
-                        number(one, "dataBytes"),
-                        number(one, "indexes")))
+                    new BackupSummary.Namespace(
+                        text(one, "name"), number(one, "records"), number(one, "dataBytes")))
             .toList());
   }
 
