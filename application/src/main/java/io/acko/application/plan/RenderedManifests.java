@@ -46,7 +46,7 @@ public record RenderedManifests(
 
   /** Renders a cluster that does not exist yet. */
   public static RenderedManifests of(
-      ReconcilePlanner reconciler,
+      ReconcilePlanner planner,
       ClusterKey key,
       ClusterSpec spec,
       TemplateRepository templates,
@@ -55,18 +55,18 @@ public record RenderedManifests(
     ClusterResource created =
         new TemplateResolvingObserver(none, templates, () -> now)
             .resolve(fresh(key, NOT_CREATED_YET, spec));
-    return of(reconciler, created, now);
+    return of(planner, created, now);
   }
 
   /** Renders the resource as if it were new. Ignores {@code spec.paused}. */
   public static RenderedManifests of(
-      ReconcilePlanner reconciler, ClusterResource resource, Instant now) {
+      ReconcilePlanner planner, ClusterResource resource, Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
     ClusterResource running =
         fresh(resource.key(), resource.uid(), spec)
             .withDefaultClusterName(resource.defaultClusterName())
             .with(resource.template());
-    ReconcileDecision decision = reconciler.plan(withoutObjects(running), now);
+    ReconcileDecision decision = planner.plan(withoutObjects(running), now);
     List<Manifest> objects =
         decision.plan().steps().stream()
             .filter(WriteStep.Apply.class::isInstance)
@@ -75,8 +75,8 @@ public record RenderedManifests(
     return switch (decision.mode()) {
       case ReconcileMode.Invalid(Failure failure) ->
           new RenderedManifests(List.of(), List.of(), Optional.of(failure));
-      case ReconcileMode.Active(List<WaitReason> awaited) ->
-          new RenderedManifests(objects, awaited, Optional.empty());
+      case ReconcileMode.Active(List<WaitReason> reasons) ->
+          new RenderedManifests(objects, reasons, Optional.empty());
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           new RenderedManifests(objects, List.of(), Optional.empty());
     };

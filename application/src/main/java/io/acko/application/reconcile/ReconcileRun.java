@@ -60,7 +60,7 @@ import java.util.function.Consumer;
  */
 public final class ReconcileRun {
   private final ClusterKey key;
-  private final ReconcilePlanner reconciler;
+  private final ReconcilePlanner planner;
   private final Instant started;
   private Instant now;
 
@@ -99,9 +99,9 @@ public final class ReconcileRun {
 
   /** Starts a reconcile with the state that the previous one left. */
   public ReconcileRun(
-      ClusterKey key, ReconcilePlanner reconciler, ReconcileMemory memory, Instant started) {
+      ClusterKey key, ReconcilePlanner planner, ReconcileMemory memory, Instant started) {
     this.key = key;
-    this.reconciler = reconciler;
+    this.planner = planner;
     this.started = started;
     this.now = started;
     this.guard = memory.guard();
@@ -174,7 +174,7 @@ public final class ReconcileRun {
   }
 
   private void readNodes(ObservedCluster cluster) {
-    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster);
+    List<AerospikeEndpoint> nodes = planner.nodesToQuery(cluster);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
       plan(cluster, started, now);
@@ -192,12 +192,12 @@ public final class ReconcileRun {
   }
 
   private void readRuntimeConfig(ObservedCluster cluster, Instant requested, Instant answered) {
-    reconciler
+    planner
         .runtimeConfigQuery(cluster)
         .ifPresentOrElse(
-            inquiry ->
+            query ->
                 send(
-                    new IoRequest.ReadConfig(inquiry, ReconcileTimeouts.NODE_REQUEST),
+                    new IoRequest.ReadConfig(query, ReconcileTimeouts.NODE_REQUEST),
                     IoResponse.ConfigRead.class,
                     response ->
                         plan(cluster.withSettings(response.settings()), requested, answered)),
@@ -209,7 +209,7 @@ public final class ReconcileRun {
   /** The nodes' state was read between {@code requested} and {@code answered}. */
   private void plan(ObservedCluster cluster, Instant requested, Instant answered) {
     cache = cache.next();
-    ReconcileDecision decision = reconciler.plan(cluster, answered, cache, retries);
+    ReconcileDecision decision = planner.plan(cluster, answered, cache, retries);
     planned = Optional.of(decision);
     retries = decision.retries();
     if (backoff.retryAfter().isPresent()) {
@@ -249,7 +249,7 @@ public final class ReconcileRun {
       ReconcileDecision decision, List<IoResponse.Rejection> rejections, Failure failure) {
     List<WriteStep> excluded = DryRun.excluded(decision.plan(), rejections);
     if (DryRun.invalidatesPlan(decision, excluded)) {
-      planned = Optional.of(reconciler.reject(decision, failure, cache));
+      planned = Optional.of(planner.reject(decision, failure, cache));
       verifyVersions(planned.get());
     } else {
       excluded.forEach(step -> rejected.put(step, failure));
@@ -310,11 +310,11 @@ public final class ReconcileRun {
   }
 
   /** Ends a reconcile whose input was outdated. Closing the PDB is safe with any input. */
-  private void discard(ReconcileDecision decision, String remark) {
+  private void discard(ReconcileDecision decision, String earlyEndReason) {
     runUnreported(
         decision,
         decision.plan().planned().stream().filter(one -> closesPdb(one.step())).iterator(),
-        () -> finish(after(ReconcileTimeouts.OUTDATED_PLAN), remark));
+        () -> finish(after(ReconcileTimeouts.OUTDATED_PLAN), earlyEndReason));
   }
 
   /** Closes the PDB and lets pods start in a reconcile that cannot write the status. */
@@ -405,7 +405,7 @@ public final class ReconcileRun {
   // Phase 5: report.
 
   private void report(ReconcileDecision decision) {
-    ReconcileResult result = reconciler.complete(decision, outcomes, now);
+    ReconcileResult result = planner.complete(decision, outcomes, now);
     completed = Optional.of(result);
     retries = result.retries();
     recordEvents(resource(decision), result, result.events().iterator());
@@ -544,12 +544,12 @@ public final class ReconcileRun {
     }
   }
 
-  private Instant backOff(Cause cause, String remark) {
+  private Instant backOff(Cause cause, String earlyEndReason) {
     // Even a conflict is uncertain: a client that resends an applied write receives one.
     guard = guard.withStatusUncertain(true);
     backoff = backoff.afterFailure();
     Instant retry = backoff.retryAt(cause, key, now);
-    finish(cause == Cause.BUG ? Requeue.at(retry) : pollUntil(retry), remark);
+    finish(cause == Cause.BUG ? Requeue.at(retry) : pollUntil(retry), earlyEndReason);
     return retry;
   }
 
@@ -566,18 +566,18 @@ public final class ReconcileRun {
     onResponse = response -> handler.accept(responseType.cast(response));
   }
 
-  private void finish(Requeue requeue, String remark) {
-    request = new IoRequest.Finish(requeue, summary(remark));
+  private void finish(Requeue requeue, String earlyEndReason) {
+    request = new IoRequest.Finish(requeue, summary(earlyEndReason));
   }
 
-  private ReconcileReport summary(String remark) {
+  private ReconcileReport summary(String earlyEndReason) {
     return new ReconcileReport(
         key,
         planned,
         steps,
         completed,
         statusOutcome,
-        remark,
+        earlyEndReason,
         Duration.between(started, now),
         calls);
   }

@@ -10,14 +10,14 @@ import io.acko.domain.spec.ClusterKey;
  * so the request reaches whichever replica is the leader.
  */
 public final class ForceRetry {
-  private final ForceRetryRequester annotator;
+  private final ForceRetryRequester requester;
 
-  public ForceRetry(ForceRetryRequester annotator) {
-    this.annotator = annotator;
+  public ForceRetry(ForceRetryRequester requester) {
+    this.requester = requester;
   }
 
   public StepOutcome force(ClusterKey key) {
-    return annotator.annotate(
+    return requester.annotate(
         key, new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));
   }
 }

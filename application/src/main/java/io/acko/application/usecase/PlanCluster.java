@@ -37,7 +37,7 @@ public final class PlanCluster {
   /** The timeout for all Aerospike nodes together. */
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
-  private final ReconcilePlanner reconciler;
+  private final ReconcilePlanner planner;
   private final TemplateResolvingObserver clusters;
   private final AerospikeInfoReader infoReader;
   private final AerospikeCommander commander;
@@ -49,13 +49,13 @@ public final class PlanCluster {
    * @param commander used only to read the runtime configuration
    */
   public PlanCluster(
-      ReconcilePlanner reconciler,
+      ReconcilePlanner planner,
       ClusterObserver observer,
       TemplateRepository templates,
       AerospikeInfoReader infoReader,
       AerospikeCommander commander,
       TimeSource time) {
-    this.reconciler = reconciler;
+    this.planner = planner;
     this.clusters = new TemplateResolvingObserver(observer, templates, time);
     this.infoReader = infoReader;
     this.commander = commander;
@@ -88,12 +88,12 @@ public final class PlanCluster {
         clusters.resolve(
             RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
     ObservedCluster nothing = RenderedManifests.withoutObjects(created);
-    RenderedManifests after = RenderedManifests.of(reconciler, created, now);
+    RenderedManifests after = RenderedManifests.of(planner, created, now);
     return new ChangePreview(
         key,
         Optional.empty(),
         created.spec(),
-        reconciler.plan(nothing, now),
+        planner.plan(nothing, now),
         Optional.empty(),
         after.rejection(),
         List.of(),
@@ -109,15 +109,15 @@ public final class PlanCluster {
     ClusterSpec desiredSpec = desired.spec();
     ObservedCluster withNodeInfo = withNodeInfo(cluster.withResource(desired));
     ObservedCluster observed = withNodeInfo.withResource(stored);
-    ReconcileDecision next = reconciler.plan(withNodeInfo, now);
-    RenderedManifests after = RenderedManifests.of(reconciler, desired, now);
+    ReconcileDecision next = planner.plan(withNodeInfo, now);
+    RenderedManifests after = RenderedManifests.of(planner, desired, now);
     List<ConfigChangeImpact> configuration =
         ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
     List<PodImpact> pods =
         new PodImpactAnalyzer(
                 observed,
                 desiredSpec,
-                RenderedManifests.of(reconciler, stored, now),
+                RenderedManifests.of(planner, stored, now),
                 after,
                 configuration,
                 next.stateAlways().operation())
@@ -145,7 +145,7 @@ public final class PlanCluster {
         ? Optional.empty()
         : ProjectedClusterState.after(cluster, next.plan())
             .map(projected -> withStatusAfter(projected, next, now))
-            .map(projected -> reconciler.plan(withRuntimeConfig(projected), now));
+            .map(projected -> planner.plan(withRuntimeConfig(projected), now));
   }
 
   /** Returns the state with the status that follows if every step succeeds. */
@@ -153,7 +153,7 @@ public final class PlanCluster {
       ObservedCluster projected, ReconcileDecision next, Instant now) {
     StepOutcome done = new StepOutcome.Done(projected.resource().version());
     List<StepOutcome> outcomes = Collections.nCopies(next.plan().steps().size(), done);
-    return reconciler
+    return planner
         .complete(next, outcomes, now)
         .status()
         .map(status -> projected.withResource(projected.resource().withStatus(status)))
@@ -161,18 +161,17 @@ public final class PlanCluster {
   }
 
   private ObservedCluster withNodeInfo(ObservedCluster cluster) {
-    List<AerospikeEndpoint> nodes = reconciler.nodesToQuery(cluster);
+    List<AerospikeEndpoint> nodes = planner.nodesToQuery(cluster);
     return nodes.isEmpty()
         ? cluster
         : withRuntimeConfig(cluster.withNodes(infoReader.read(nodes, NODE_TIMEOUT)));
   }
 
   private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {
-    return reconciler
+    return planner
         .runtimeConfigQuery(cluster)
         .map(
-            inquiry ->
-                cluster.withSettings(RuntimeConfigReader.read(commander, inquiry, NODE_TIMEOUT)))
+            query -> cluster.withSettings(RuntimeConfigReader.read(commander, query, NODE_TIMEOUT)))
         .orElse(cluster);
   }
 

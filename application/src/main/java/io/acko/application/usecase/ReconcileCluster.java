@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 /** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
 public final class ReconcileCluster {
 
-  private final ReconcilePlanner reconciler;
+  private final ReconcilePlanner planner;
   private final ClusterObserver observer;
   private final LiveVersionReader versionReader;
   private final AerospikeInfoReader infoReader;
@@ -46,7 +46,7 @@ public final class ReconcileCluster {
   private final TimeSource time;
 
   public ReconcileCluster(
-      ReconcilePlanner reconciler,
+      ReconcilePlanner planner,
       ClusterObserver observer,
       LiveVersionReader versionReader,
       AerospikeInfoReader infoReader,
@@ -56,7 +56,7 @@ public final class ReconcileCluster {
       EventRecorder recorder,
       LeaderStatus leader,
       TimeSource time) {
-    this.reconciler = reconciler;
+    this.planner = planner;
     this.observer = observer;
     this.versionReader = versionReader;
     this.infoReader = infoReader;
@@ -70,7 +70,7 @@ public final class ReconcileCluster {
 
   /** Starts a reconcile that the caller drives request by request, as the simulator does. */
   public ReconcileRun begin(ClusterKey key, ReconcileMemory memory) {
-    return new ReconcileRun(key, reconciler, memory, time.now());
+    return new ReconcileRun(key, planner, memory, time.now());
   }
 
   /**
@@ -152,12 +152,12 @@ public final class ReconcileCluster {
 
   /** Sends the commands in order. Stops if a node fails or the Lease is lost. */
   private StepOutcome sendCommands(WriteStep.SendInfoCommands step, Duration timeout) {
-    for (AdminCommand order : step.commands()) {
+    for (AdminCommand command : step.commands()) {
       if (!leader.isLeader()) {
         return StepOutcome.Conflict.NOT_LEADER;
       }
-      for (var response : commander.execute(step.nodes(), order, timeout).entrySet()) {
-        Optional<String> problem = problem(order, response.getKey(), response.getValue());
+      for (var response : commander.execute(step.nodes(), command, timeout).entrySet()) {
+        Optional<String> problem = problem(command, response.getKey(), response.getValue());
         if (problem.isPresent()) {
           return new StepOutcome.Deferred(problem.get(), ReconcileTimeouts.COMMAND_RETRY);
         }
@@ -168,15 +168,15 @@ public final class ReconcileCluster {
 
   /** Only a rejected set-config is a problem. Clearing an unknown seed is rejected harmlessly. */
   private static Optional<String> problem(
-      AdminCommand order, String pod, AdminCommandOutcome outcome) {
+      AdminCommand sent, String pod, AdminCommandOutcome outcome) {
     return switch (outcome) {
       case AdminCommandOutcome.Done _ -> Optional.empty();
       case AdminCommandOutcome.Rejected(var _, String text) ->
-          order instanceof AdminCommand.SetConfig(var change)
+          sent instanceof AdminCommand.SetConfig(var change)
               ? Optional.of(pod + " rejected " + change.text() + ": " + text)
               : Optional.empty();
       case AdminCommandOutcome.Unknown(String why) ->
-          Optional.of(pod + " did not respond to " + order.command().text() + ": " + why);
+          Optional.of(pod + " did not respond to " + sent.command().text() + ": " + why);
     };
   }
 }

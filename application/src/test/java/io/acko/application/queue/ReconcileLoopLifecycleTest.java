@@ -86,7 +86,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
     loop.changed(Clusters.KEY);
     forward();
     started.remove().run();
-    assertThat(reports.getFirst().remark()).contains("bug");
+    assertThat(reports.getFirst().earlyEndReason()).contains("bug");
     assertThat(alarm).isPresent();
     now = alarm.orElseThrow();
     wake.orElseThrow().run();

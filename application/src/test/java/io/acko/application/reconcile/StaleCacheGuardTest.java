@@ -45,7 +45,7 @@ class StaleCacheGuardTest {
   private final List<IoRequest> asked = new ArrayList<>();
   private Duration observing = Duration.ZERO;
   private Duration answering = Duration.ZERO;
-  private String remark = "";
+  private String earlyEndReason = "";
   private ReconcileMemory memory = ReconcileMemory.EMPTY;
   private StepOutcome written = new StepOutcome.Done(new ResourceVersion("200"));
   private Function<ObservedCluster, Result> latest =
@@ -64,7 +64,7 @@ class StaleCacheGuardTest {
     reconcileRun(announced(Duration.ofSeconds(6)));
 
     assertThat(taken()).isFalse();
-    assertThat(remark).contains("too slowly");
+    assertThat(earlyEndReason).contains("too slowly");
   }
 
   /** A user changed a pod, and the cache does not show it yet. */
@@ -82,7 +82,7 @@ class StaleCacheGuardTest {
 
     assertThat(taken()).isFalse();
     assertThat(asked).noneMatch(IoRequest.UpdateStatus.class::isInstance);
-    assertThat(remark).contains("the cached", "is outdated");
+    assertThat(earlyEndReason).contains("the cached", "is outdated");
   }
 
   /** The response to the deletion was lost, and the cache still shows the pod as running. */
@@ -138,7 +138,7 @@ class StaleCacheGuardTest {
     reconcileRun(world.withUnappliedSpec(TestCluster.changed(world.spec())).observed());
 
     assertThat(asked).noneMatch(IoRequest.Write.class::isInstance);
-    assertThat(remark).contains("is outdated");
+    assertThat(earlyEndReason).contains("is outdated");
   }
 
   @Test
@@ -153,7 +153,7 @@ class StaleCacheGuardTest {
       reconcileRun(world.later(Duration.ofSeconds(1)).observed());
     }
 
-    assertThat(remark).contains("is outdated");
+    assertThat(earlyEndReason).contains("is outdated");
     assertThat(asked)
         .filteredOn(IoRequest.Write.class::isInstance)
         .map(call -> ((IoRequest.Write) call).step().target().name())
@@ -203,7 +203,7 @@ class StaleCacheGuardTest {
     reconcileRun(view);
 
     assertThat(asked).noneMatch(IoRequest.Write.class::isInstance);
-    assertThat(remark).contains("PersistentVolumeClaim", "is outdated");
+    assertThat(earlyEndReason).contains("PersistentVolumeClaim", "is outdated");
   }
 
   @Test
@@ -252,7 +252,7 @@ class StaleCacheGuardTest {
 
     assertThat(asked).noneMatch(IoRequest.ReadNodes.class::isInstance);
     assertThat(taken()).isFalse();
-    assertThat(remark).contains("too slowly");
+    assertThat(earlyEndReason).contains("too slowly");
   }
 
   private ObservedCluster announced(Duration before) {
@@ -278,7 +278,7 @@ class StaleCacheGuardTest {
       reconcileRun.feed(answer(call, view), at);
     }
     memory = reconcileRun.memory();
-    remark = ((IoRequest.Finish) reconcileRun.next()).report().remark();
+    earlyEndReason = ((IoRequest.Finish) reconcileRun.next()).report().earlyEndReason();
   }
 
   private IoResponse answer(IoRequest call, ObservedCluster view) {

@@ -146,9 +146,9 @@ record RestorePolicy(
     }
     boolean repeated = hasWrittenTo(restore, cluster.observed());
     for (BackupSummary.Namespace namespace : backup.namespaces()) {
-      Optional<JobProgress> objection = check(namespace, cluster, repeated);
-      if (objection.isPresent()) {
-        return report(objection.get());
+      Optional<JobProgress> blocker = check(namespace, cluster, repeated);
+      if (blocker.isPresent()) {
+        return report(blocker.get());
       }
     }
     JobProgress started =

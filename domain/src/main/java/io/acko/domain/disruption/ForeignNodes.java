@@ -40,11 +40,11 @@ public final class ForeignNodes {
             .flatMap(server -> observed.node(server.pod()).known().stream())
             .toList();
     return nodes.stream()
-        .flatMap(node -> node.membership().twins().known().stream())
-        .filter(twins -> !twins.equals(ObservedMembership.NO_DUPLICATES))
+        .flatMap(node -> node.membership().duplicateIds().known().stream())
+        .filter(duplicateIds -> !duplicateIds.equals(ObservedMembership.NO_DUPLICATES))
         .filter(_ -> !wasPodJustReplaced(observed, state.disruption(), now))
         .findFirst()
-        .map(twins -> "there are " + DUPLICATE_ID_MESSAGE + " (" + twins + ")")
+        .map(duplicateIds -> "there are " + DUPLICATE_ID_MESSAGE + " (" + duplicateIds + ")")
         .or(() -> joined(possibleMembers(observed, state.disruption(), now), nodes));
   }
 

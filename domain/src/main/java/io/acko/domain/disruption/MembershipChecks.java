@@ -92,14 +92,14 @@ final class MembershipChecks {
       other.ifPresent(
           one -> failures.add(one + " and " + member + " have the same node-id " + id.orElse("")));
     }
-    return failures.isEmpty() ? twins(context) : failures;
+    return failures.isEmpty() ? duplicateIds(context) : failures;
   }
 
   /** The pods have unique IDs here, so a reported duplicate belongs to a foreign node. */
-  private static List<String> twins(SafetyContext context) {
+  private static List<String> duplicateIds(SafetyContext context) {
     return each(
         context,
-        node -> node.membership().twins(),
+        node -> node.membership().duplicateIds(),
         ObservedMembership.NO_DUPLICATES::equals,
         "detects " + ForeignNodes.DUPLICATE_ID_MESSAGE);
   }
@@ -227,7 +227,7 @@ final class MembershipChecks {
   /** Reports members whose value is bad or unknown. Unreachable members have their own check. */
   private static <T> List<String> each(
       SafetyContext context,
-      Function<AerospikeNodeInfo, Reading<T>> fact,
+      Function<AerospikeNodeInfo, Reading<T>> field,
       Predicate<T> good,
       String bad) {
     List<String> failures = new ArrayList<>();
@@ -235,7 +235,7 @@ final class MembershipChecks {
       context
           .node(member)
           .known()
-          .flatMap(node -> violation(fact.apply(node), good, bad))
+          .flatMap(node -> violation(field.apply(node), good, bad))
           .ifPresent(text -> failures.add(member + " " + text));
     }
     return failures;

@@ -126,7 +126,7 @@ final class NamespaceHealthChecks {
     for (String name : names(context)) {
       if (NamespacePresence.isInSpec(context, name)
           && values(context, name, ObservedNamespace::replicationFactor)
-                  .filter(copies -> copies == 1)
+                  .filter(replicas -> replicas == 1)
                   .count()
               > 1) {
         risks.put(
@@ -152,7 +152,7 @@ final class NamespaceHealthChecks {
     for (String name : names(context)) {
       if (!emptied.isEmpty()
           && values(context, name, ObservedNamespace::replicationFactor)
-              .anyMatch(copies -> copies <= emptied.size())) {
+              .anyMatch(replicas -> replicas <= emptied.size())) {
         risks.put(
             name,
             "namespace %s may have records only on %s, whose PVCs are being deleted and are lost when the pods stop"
@@ -183,11 +183,11 @@ final class NamespaceHealthChecks {
       Function<ObservedNamespace, Reading<Integer>> factor) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : names) {
-      Optional<String> danger =
+      Optional<String> risk =
           NamespacePresence.isInSpec(context, name)
               ? lastReplica(context, name, factor)
               : removedNamespace(context, name);
-      danger.ifPresent(text -> risks.put(name, "namespace " + name + text));
+      risk.ifPresent(text -> risks.put(name, "namespace " + name + text));
     }
     return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
   }
@@ -197,18 +197,18 @@ final class NamespaceHealthChecks {
     Set<String> down =
         new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
     down.addAll(context.operatorState().disruption().lostNodes().keySet());
-    Optional<Integer> copies = values(context, name, factor).min(Integer::compare);
-    if (copies.filter(count -> down.size() < count).isPresent()) {
+    Optional<Integer> replicas = values(context, name, factor).min(Integer::compare);
+    if (replicas.filter(count -> down.size() < count).isPresent()) {
       return Optional.empty();
     }
     // With more replicas the wait ends when the other nodes return, so it is not skipped.
     Optional<String> cause =
-        copies.equals(Optional.of(1))
+        replicas.equals(Optional.of(1))
             ? RestartDataLoss.cause(context, name).map(text -> ", which are lost because " + text)
             : Optional.of("");
     return cause.map(
         because ->
-            copies
+            replicas
                     .map(count -> " has replication factor " + count)
                     .orElse(" has an unknown replication factor")
                 + ", and "
@@ -245,7 +245,8 @@ final class NamespaceHealthChecks {
       if (NamespacePresence.isInSpec(context, name)
           && values(context, name, ObservedNamespace::configuredReplicationFactor)
               .anyMatch(
-                  copies -> Math.min(copies, desired.getOrDefault(name, copies)) > remaining)) {
+                  replicas ->
+                      Math.min(replicas, desired.getOrDefault(name, replicas)) > remaining)) {
         failures.add(
             "namespace "
                 + name
@@ -295,25 +296,25 @@ final class NamespaceHealthChecks {
   }
 
   static <T> Stream<T> values(
-      SafetyContext context, String name, Function<ObservedNamespace, Reading<T>> fact) {
+      SafetyContext context, String name, Function<ObservedNamespace, Reading<T>> field) {
     return context.nodes().stream()
         .flatMap(node -> node.namespaces().known().stream())
         .flatMap(all -> Optional.ofNullable(all.get(name)).stream())
-        .flatMap(one -> fact.apply(one).known().stream());
+        .flatMap(one -> field.apply(one).known().stream());
   }
 
   private static <T> List<String> each(
       SafetyContext context,
-      Function<ObservedNamespace, Reading<T>> fact,
+      Function<ObservedNamespace, Reading<T>> field,
       Predicate<T> good,
       String bad) {
-    return each(context, _ -> true, fact, good, bad);
+    return each(context, _ -> true, field, good, bad);
   }
 
   private static <T> List<String> each(
       SafetyContext context,
       Predicate<String> selected,
-      Function<ObservedNamespace, Reading<T>> fact,
+      Function<ObservedNamespace, Reading<T>> field,
       Predicate<T> good,
       String bad) {
     List<String> failures = new ArrayList<>();
@@ -321,7 +322,7 @@ final class NamespaceHealthChecks {
       context
           .node(member)
           .known()
-          .ifPresent(node -> failures.addAll(each(member, node, selected, fact, good, bad)));
+          .ifPresent(node -> failures.addAll(each(member, node, selected, field, good, bad)));
     }
     return failures;
   }
@@ -330,7 +331,7 @@ final class NamespaceHealthChecks {
       String member,
       AerospikeNodeInfo node,
       Predicate<String> selected,
-      Function<ObservedNamespace, Reading<T>> fact,
+      Function<ObservedNamespace, Reading<T>> field,
       Predicate<T> good,
       String bad) {
     return switch (node.namespaces()) {
@@ -340,7 +341,7 @@ final class NamespaceHealthChecks {
         List<String> failures = new ArrayList<>();
         all.forEach(
             (name, one) ->
-                MembershipChecks.violation(fact.apply(one), good, bad)
+                MembershipChecks.violation(field.apply(one), good, bad)
                     .filter(_ -> selected.test(name))
                     .ifPresent(
                         text -> failures.add("namespace " + name + " on " + member + " " + text)));

@@ -119,7 +119,8 @@ public final class PlannedRefills {
             .flatMap(all -> Stream.ofNullable(all.get(namespace)))
             .toList();
     return !found.isEmpty()
-        && found.stream().allMatch(one -> factor.apply(one).map(copies -> copies >= 2).is(true));
+        && found.stream()
+            .allMatch(one -> factor.apply(one).map(replicas -> replicas >= 2).is(true));
   }
 
   /** Returns the namespaces that the user wants emptied when the targets restart. */

@@ -135,7 +135,7 @@ final class RefillTracker {
     Refill refill = stored.replacement().equals(uid) ? stored : stored.withReplacement(uid);
     return living
         .flatMap(RefillTracker::whyKept)
-        .or(() -> obstacle(refill, context))
+        .or(() -> blocker(refill, context))
         .map(refill::abandoned)
         .orElseGet(
             () ->
@@ -161,7 +161,7 @@ final class RefillTracker {
   }
 
   /** A node that does not respond is no obstacle. It only delays the authorization. */
-  private static Optional<String> obstacle(Refill refill, SafetyContext context) {
+  private static Optional<String> blocker(Refill refill, SafetyContext context) {
     if (!context.spec().requestsRefill()) {
       return Optional.of("the spec no longer requests it");
     }

@@ -59,7 +59,7 @@ record SafetyContext(
       DisruptionRequest request,
       Instant now) {
     DisruptionType type = request.type();
-    boolean apart =
+    boolean targetIsDown =
         switch (type) {
           case DisruptionType.Restart _, DisruptionType.Hibernation _ -> false;
           case DisruptionType.Repair _ ->
@@ -71,9 +71,9 @@ record SafetyContext(
           case DisruptionType.ScaleDown _ -> !isReady(observed, request.pod());
         };
     // Hibernation has no single target: every node must pass the checks.
-    List<String> subjects = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    boolean returns = !(type instanceof DisruptionType.ScaleDown);
-    return of(observed, storedState, subjects, apart, returns, now);
+    List<String> targets = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
+    boolean targetsReturn = !(type instanceof DisruptionType.ScaleDown);
+    return of(observed, storedState, targets, targetIsDown, targetsReturn, now);
   }
 
   static boolean blocksNewCluster(
@@ -91,43 +91,43 @@ record SafetyContext(
   private static SafetyContext of(
       ObservedCluster observed,
       PersistedOperatorState storedState,
-      List<String> subjects,
-      boolean apart,
-      boolean returns,
+      List<String> targets,
+      boolean targetIsDown,
+      boolean targetsReturn,
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
-    RackTopology formation = RackTopology.of(observed);
+    RackTopology topology = RackTopology.of(observed);
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
-    List<String> expected = formation.pods();
-    SafetyContext whole =
+    List<String> expected = topology.pods();
+    SafetyContext unfiltered =
         new SafetyContext(
             observed,
             storedState,
-            formation,
+            topology,
             revisions,
             pods,
-            subjects,
-            apart,
-            returns,
+            targets,
+            targetIsDown,
+            targetsReturn,
             Set.of(),
             expected,
             List.of(),
             now);
-    Set<String> ignored = whole.ignorable();
+    Set<String> ignored = unfiltered.ignorable();
     List<String> members =
         expected.stream()
-            .filter(pod -> !ignored.contains(pod) && !(apart && subjects.contains(pod)))
+            .filter(pod -> !ignored.contains(pod) && !(targetIsDown && targets.contains(pod)))
             .toList();
     return new SafetyContext(
         observed,
         storedState,
-        formation,
+        topology,
         revisions,
         pods,
-        subjects,
-        apart,
-        returns,
+        targets,
+        targetIsDown,
+        targetsReturn,
         ignored,
         members,
         members.stream().flatMap(pod -> observed.node(pod).known().stream()).toList(),

@@ -89,7 +89,7 @@ public final class StalledMigrations {
         && MembershipChecks.checkSameKey(context).isEmpty();
   }
 
-  private static boolean all(SafetyContext context, Predicate<AerospikeNodeInfo> fact) {
-    return context.nodes().stream().allMatch(fact);
+  private static boolean all(SafetyContext context, Predicate<AerospikeNodeInfo> condition) {
+    return context.nodes().stream().allMatch(condition);
   }
 }

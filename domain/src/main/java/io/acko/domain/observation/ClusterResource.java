@@ -201,8 +201,8 @@ public record ClusterResource(
 
   /** Returns the resolver that selects the template snapshot. */
   public TemplateResolver templateResolver() {
-    boolean asked = "true".equals(annotations.get(TemplateResolver.RESYNC));
-    return new TemplateResolver(rawSpec, status.templateSnapshot(), asked);
+    boolean resyncRequested = "true".equals(annotations.get(TemplateResolver.RESYNC));
+    return new TemplateResolver(rawSpec, status.templateSnapshot(), resyncRequested);
   }
 
   /** Returns a copy whose spec has the template's values as defaults. */

@@ -30,9 +30,9 @@ public record KubernetesNodeAddresses(
   public static KubernetesNodeAddresses read(JsonObject node) {
     TreeMap<String, String> configured = new TreeMap<>();
     Map<String, String> annotations = node.map("metadata").map("annotations").texts();
-    for (AccessAddressType channel : AccessAddressType.values()) {
-      Optional.ofNullable(annotations.get(channel.nodeAnnotation()))
-          .ifPresent(address -> configured.put(channel.nodeAnnotation(), address));
+    for (AccessAddressType accessType : AccessAddressType.values()) {
+      Optional.ofNullable(annotations.get(accessType.nodeAnnotation()))
+          .ifPresent(address -> configured.put(accessType.nodeAnnotation(), address));
     }
     return new KubernetesNodeAddresses(
         node.text("metadata", "name").orElse(""),
@@ -46,26 +46,29 @@ public record KubernetesNodeAddresses(
   }
 
   /** Returns the address in the node annotation for an access type. */
-  public Reading<String> configured(AccessAddressType channel) {
-    return Optional.ofNullable(configured.get(channel.nodeAnnotation()))
+  public Reading<String> configured(AccessAddressType accessType) {
+    return Optional.ofNullable(configured.get(accessType.nodeAnnotation()))
         .<Reading<String>>map(Reading.Known::new)
         .orElseGet(
             () ->
                 new Reading.Unknown<>(
-                    "Kubernetes node " + host + " has no annotation " + channel.nodeAnnotation()));
+                    "Kubernetes node "
+                        + host
+                        + " has no annotation "
+                        + accessType.nodeAnnotation()));
   }
 
   /** Returns the ExternalIP, or the annotated address if there is none. */
-  public Reading<String> external(AccessAddressType channel) {
+  public Reading<String> external(AccessAddressType accessType) {
     return external
         .<Reading<String>>map(Reading.Known::new)
-        .or(() -> configured(channel).known().map(Reading.Known::new))
+        .or(() -> configured(accessType).known().map(Reading.Known::new))
         .orElseGet(
             () ->
                 new Reading.Unknown<>(
                     "Kubernetes node "
                         + host
                         + " has no ExternalIP and no annotation "
-                        + channel.nodeAnnotation()));
+                        + accessType.nodeAnnotation()));
   }
 }

@@ -37,12 +37,12 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
           "truncate_lut");
 
   Reading<Boolean> bool(String key) {
-    return fact(response -> response.bool(key));
+    return parsed(response -> response.bool(key));
   }
 
   /** Reads a list of node IDs, which is the text {@code null} if it is empty. */
   Reading<String> ids(String key) {
-    return fact(
+    return parsed(
         response ->
             response
                 .text(key)
@@ -54,19 +54,19 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   Reading<Integer> number(String key) {
-    return fact(response -> response.number(key));
+    return parsed(response -> response.number(key));
   }
 
   Reading<Integer> percent(String key) {
-    return fact(response -> response.percent(key));
+    return parsed(response -> response.percent(key));
   }
 
   Reading<Long> count(String key) {
-    return fact(response -> response.count(key));
+    return parsed(response -> response.count(key));
   }
 
   Reading<String> hex(String key) {
-    return fact(response -> response.hex(key));
+    return parsed(response -> response.hex(key));
   }
 
   ObservedNamespace namespace(boolean hasTruncatedSet, List<String> fullSets) {
@@ -128,7 +128,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
     return fields.known().flatMap(all -> all.count(key).known()).orElse(0L) > 0;
   }
 
-  private <T> Reading<T> fact(Function<InfoFields, Reading<T>> read) {
+  private <T> Reading<T> parsed(Function<InfoFields, Reading<T>> read) {
     return fields.flatMap(response -> read.apply(response).withSubject(command));
   }
 }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  *     cluster
  * @param integrity false while members are known to be missing
  * @param member false for a node without a cluster
- * @param twins {@code cluster_duplicate_nodes}: IDs used by several nodes, none of which can join a
- *     cluster
+ * @param duplicateIds {@code cluster_duplicate_nodes}: IDs used by several nodes, none of which can
+ *     join a cluster
  * @param stability the {@code cluster-stable} response for the number of queried nodes
  */
 public record ObservedMembership(
@@ -24,7 +24,7 @@ public record ObservedMembership(
     Reading<String> key,
     Reading<Boolean> integrity,
     Reading<Boolean> member,
-    Reading<String> twins,
+    Reading<String> duplicateIds,
     Reading<ClusterStableResponse> stability) {
 
   /** The value of {@code cluster_key} on a node without a cluster. */

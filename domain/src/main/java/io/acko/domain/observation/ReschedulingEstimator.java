@@ -22,11 +22,11 @@ public final class ReschedulingEstimator {
 
   /** Returns why the pod cannot move; empty if it may be able to. */
   public static Optional<String> blocker(ObservedCluster cluster, ObservedPod pod, Rack rack) {
-    Reading<SortedSet<String>> machines = cluster.kubernetes().unwatched().schedulableNodes();
-    if (machines instanceof Reading.Unknown<SortedSet<String>>(String why)) {
+    Reading<SortedSet<String>> nodes = cluster.kubernetes().unwatched().schedulableNodes();
+    if (nodes instanceof Reading.Unknown<SortedSet<String>>(String why)) {
       return Optional.of("the Kubernetes nodes could not be listed: " + why);
     }
-    SortedSet<String> candidates = free(cluster, pod, machines.known().orElse(new TreeSet<>()));
+    SortedSet<String> candidates = free(cluster, pod, nodes.known().orElse(new TreeSet<>()));
     Optional.ofNullable(rack.placement().get(Rack.HOSTNAME_LABEL))
         .ifPresent(only -> candidates.retainAll(Set.of(only)));
     if (candidates.isEmpty()) {
@@ -57,8 +57,8 @@ public final class ReschedulingEstimator {
   }
 
   private static SortedSet<String> free(
-      ObservedCluster cluster, ObservedPod pod, SortedSet<String> machines) {
-    TreeSet<String> free = new TreeSet<>(machines);
+      ObservedCluster cluster, ObservedPod pod, SortedSet<String> nodes) {
+    TreeSet<String> free = new TreeSet<>(nodes);
     free.removeAll(cluster.resource().spec().blockedNodes());
     pod.nodeName().ifPresent(free::remove);
     if (!cluster.resource().spec().pod().multiPodPerHost()) {

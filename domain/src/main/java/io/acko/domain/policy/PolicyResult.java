@@ -43,8 +43,8 @@ public sealed interface PolicyResult {
    * @param state the operator state to store before the policy can continue
    */
   record Wait(WaitReason reason, Optional<PersistedOperatorState> state) implements PolicyResult {
-    public Wait(WaitReason awaited) {
-      this(awaited, Optional.empty());
+    public Wait(WaitReason reason) {
+      this(reason, Optional.empty());
     }
   }
 

@@ -237,15 +237,15 @@ final class OutcomeEvaluator {
   }
 
   /** Adds deferred steps to the wait reasons. */
-  private static ReconcileMode withDeferredSteps(ReconcileMode course, List<StepOutcome> outcomes) {
+  private static ReconcileMode withDeferredSteps(ReconcileMode mode, List<StepOutcome> outcomes) {
     Stream<WaitReason> deferred =
         outcomes.stream()
             .filter(StepOutcome.Deferred.class::isInstance)
             .map(StepOutcome.Deferred.class::cast)
             .map(one -> new WaitReason("Deferred", one.message(), Optional.of(one.retryDelay())));
-    return course instanceof ReconcileMode.Active(List<WaitReason> waits)
+    return mode instanceof ReconcileMode.Active(List<WaitReason> waits)
         ? new ReconcileMode.Active(Stream.concat(waits.stream(), deferred).toList())
-        : course;
+        : mode;
   }
 
   private CircuitBreakerTransition transition(

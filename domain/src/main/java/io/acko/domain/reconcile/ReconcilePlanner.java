@@ -45,13 +45,13 @@ public final class ReconcilePlanner {
   private final ReconcileDelays delays;
   private final OutcomeEvaluator outcomeEvaluator;
 
-  /** Creates a reconciler with the default delays. */
+  /** Creates a planner with the default delays. */
   public ReconcilePlanner(String operatorVersion, CircuitBreakerConfig defaultConfig) {
     this(operatorVersion, defaultConfig, ReconcileDelays.DEFAULT);
   }
 
   /**
-   * Creates a reconciler.
+   * Creates a planner.
    *
    * @param operatorVersion part of the input fingerprint, so an upgrade resets an open circuit
    *     breaker

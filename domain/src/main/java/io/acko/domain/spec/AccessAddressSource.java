@@ -24,19 +24,20 @@ public record AccessAddressSource(AccessAddressType type, Origin origin, boolean
 
   /** Parses one access type of {@code aerospikeNetworkPolicy}; absent if it is unknown. */
   static Optional<AccessAddressSource> read(
-      AccessAddressType channel, JsonObject policy, NetworkSettings.ServiceType via) {
-    String type = policy.text(channel.field()).orElse("pod");
+      AccessAddressType accessType, JsonObject policy, NetworkSettings.ServiceType via) {
+    String type = policy.text(accessType.field()).orElse("pod");
     boolean nodePort = via == NetworkSettings.ServiceType.NODE_PORT;
     return switch (type) {
-      case "pod" -> Optional.of(new AccessAddressSource(channel, Origin.POD, false));
-      case "hostInternal" -> Optional.of(new AccessAddressSource(channel, Origin.HOST, nodePort));
+      case "pod" -> Optional.of(new AccessAddressSource(accessType, Origin.POD, false));
+      case "hostInternal" ->
+          Optional.of(new AccessAddressSource(accessType, Origin.HOST, nodePort));
       case "hostExternal" ->
           Optional.of(
               via == NetworkSettings.ServiceType.LOAD_BALANCER
-                  ? new AccessAddressSource(channel, Origin.LOAD_BALANCER, false)
-                  : new AccessAddressSource(channel, Origin.HOST_EXTERNAL, nodePort));
+                  ? new AccessAddressSource(accessType, Origin.LOAD_BALANCER, false)
+                  : new AccessAddressSource(accessType, Origin.HOST_EXTERNAL, nodePort));
       case "configuredIP" ->
-          Optional.of(new AccessAddressSource(channel, Origin.HOST_CONFIGURED, nodePort));
+          Optional.of(new AccessAddressSource(accessType, Origin.HOST_CONFIGURED, nodePort));
       default -> Optional.empty();
     };
   }

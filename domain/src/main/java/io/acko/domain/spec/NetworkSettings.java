@@ -100,7 +100,7 @@ public record NetworkSettings(
   private static List<AccessAddressSource> readAdvertised(
       JsonObject policy, ServiceType serviceType) {
     return Arrays.stream(AccessAddressType.values())
-        .flatMap(channel -> AccessAddressSource.read(channel, policy, serviceType).stream())
+        .flatMap(accessType -> AccessAddressSource.read(accessType, policy, serviceType).stream())
         .toList();
   }
 

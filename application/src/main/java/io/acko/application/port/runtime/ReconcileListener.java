@@ -26,7 +26,7 @@ public interface ReconcileListener {
    * @param steps the executed steps with their outcomes
    * @param result empty if the reconcile ended before its outcomes were evaluated
    * @param statusOutcome the outcome of the status write, if there was one
-   * @param remark why the reconcile ended early, or an empty string
+   * @param earlyEndReason why the reconcile ended early, or an empty string
    * @param calls the port calls, in order
    */
   record ReconcileReport(
@@ -35,10 +35,10 @@ public interface ReconcileListener {
       List<StepRun> steps,
       Optional<ReconcileResult> result,
       Optional<StepOutcome> statusOutcome,
-      String remark,
+      String earlyEndReason,
       Duration took,
       List<CallTime> calls) {
-    /** The prefix of the remark after an unexpected exception in the operator. */
+    /** The prefix of {@link #earlyEndReason} after an unexpected exception in the operator. */
     public static final String INTERNAL_ERROR = "internal operator error: ";
 
     public ReconcileReport {
@@ -48,7 +48,7 @@ public interface ReconcileListener {
 
     /** Returns whether the reconcile ended with an unexpected exception. */
     public boolean isInternalError() {
-      return remark.startsWith(INTERNAL_ERROR);
+      return earlyEndReason.startsWith(INTERNAL_ERROR);
     }
 
     /** A step and its outcome. */

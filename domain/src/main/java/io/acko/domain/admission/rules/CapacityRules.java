@@ -88,7 +88,7 @@ final class CapacityRules {
                             Optional.ofNullable(last.get(entry.getKey()))
                                 .map(
                                     engine ->
-                                        spot(
+                                        match(
                                             layout,
                                             engine,
                                             entry.getKey(),
@@ -97,7 +97,7 @@ final class CapacityRules {
                     .stream());
   }
 
-  private static RuleMatch spot(
+  private static RuleMatch match(
       RackStorageLayout layout,
       ParsedConfigSection engine,
       Volume volume,

@@ -30,7 +30,7 @@ final class DataPathRules {
                           layout ->
                               layout.dataPaths("device").stream()
                                   .filter(device -> !layout.hasDevice(device.name())))
-                      .map(device -> spot(device, device.name()))
+                      .map(device -> match(device, device.name()))
                       .distinct()),
           ValidationRule.error(
               "storage-file-on-device",
@@ -57,7 +57,7 @@ final class DataPathRules {
                                   .filter(
                                       file ->
                                           layout.storage().volumeContaining(file.name()).isEmpty()))
-                      .map(file -> spot(file))
+                      .map(file -> match(file))
                       .distinct()),
           ValidationRule.warning(
               "work-directory-without-volume",
@@ -79,7 +79,7 @@ final class DataPathRules {
     return input.cluster().pod().serverSecurityContext().isTrue("privileged");
   }
 
-  private static RuleMatch spot(RackStorageLayout.DataPath place, Object... more) {
+  private static RuleMatch match(RackStorageLayout.DataPath place, Object... more) {
     return RuleMatch.of(place.path(), JsonValue.of(place.name()), more);
   }
 
@@ -89,7 +89,7 @@ final class DataPathRules {
         .storage()
         .volumeContaining(file.name())
         .filter(Volume::isBlock)
-        .map(volume -> spot(file, volume.name()));
+        .map(volume -> match(file, volume.name()));
   }
 
   private static Stream<RuleMatch> directoryWithoutVolume(ValidationInput input) {

@@ -282,11 +282,11 @@ public record ServerConfig(Optional<JsonObject> document) {
   private JsonObject withAddresses(JsonObject config, ClusterSpec spec) {
     JsonObject advertising = config.map("network").map("service");
     for (AccessAddressSource one : advertised(spec).toList()) {
-      AccessAddressType channel = one.type();
-      advertising = advertising.with(channel.addressSetting(), JsonValue.of(one.address()));
+      AccessAddressType accessType = one.type();
+      advertising = advertising.with(accessType.addressSetting(), JsonValue.of(one.address()));
       if (one.nodePort()) {
         advertising =
-            advertising.with(channel.portSetting(), JsonValue.of(channel.portPlaceholder()));
+            advertising.with(accessType.portSetting(), JsonValue.of(accessType.portPlaceholder()));
       }
     }
     return config.with("network", config.map("network").with("service", advertising));

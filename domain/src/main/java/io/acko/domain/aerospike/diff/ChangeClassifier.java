@@ -107,9 +107,9 @@ final class ChangeClassifier {
                     .map(text -> String.join(" ", parameter.type().canonical(List.of(text)))));
   }
 
-  private boolean isBacked(SectionPath spot) {
+  private boolean isBacked(SectionPath sectionPath) {
     return List.of("file", "device").stream()
-        .map(name -> new ParameterKey(spot, name))
+        .map(name -> new ParameterKey(sectionPath, name))
         .anyMatch(key -> before.has(key) && after.has(key));
   }
 

@@ -57,13 +57,13 @@ public final class ConfigDiff {
   /** Reports added and removed namespaces, and returns the sections inside them. */
   private Set<SectionPath> namespaces() {
     Set<SectionPath> reported = new HashSet<>();
-    for (SectionPath spot : allSections()) {
-      if (spot.context().equals("namespace") && isAddedOrRemoved(spot)) {
-        boolean removed = before.sections().contains(spot);
-        boolean device = has(spot, "device");
+    for (SectionPath sectionPath : allSections()) {
+      if (sectionPath.context().equals("namespace") && isAddedOrRemoved(sectionPath)) {
+        boolean removed = before.sections().contains(sectionPath);
+        boolean device = has(sectionPath, "device");
         changes.add(
             new ParameterChange(
-                spot.description(),
+                sectionPath.description(),
                 removed ? Optional.of(ParameterChange.SECTION) : Optional.empty(),
                 removed ? Optional.empty() : Optional.of(ParameterChange.SECTION),
                 removed || device ? ChangeImpact.NEW_VOLUME_OR_WIPE : ChangeImpact.RESTART,
@@ -74,7 +74,7 @@ public final class ConfigDiff {
                 List.of(),
                 false));
         allSections().stream()
-            .filter(inner -> inner.label("namespace").equals(spot.label("namespace")))
+            .filter(inner -> inner.label("namespace").equals(sectionPath.label("namespace")))
             .filter(inner -> inner.isWithin("namespace"))
             .forEach(reported::add);
       }
@@ -91,13 +91,15 @@ public final class ConfigDiff {
   /** Reports storage engines whose type changed, and returns their sections. */
   private Set<SectionPath> engines(Set<SectionPath> reported) {
     Set<SectionPath> changed = new LinkedHashSet<>();
-    for (SectionPath spot : allSections()) {
-      if (spot.context().startsWith(ENGINE) && isAddedOrRemoved(spot) && !reported.contains(spot)) {
-        changed.add(spot);
+    for (SectionPath sectionPath : allSections()) {
+      if (sectionPath.context().startsWith(ENGINE)
+          && isAddedOrRemoved(sectionPath)
+          && !reported.contains(sectionPath)) {
+        changed.add(sectionPath);
       }
     }
     changed.stream()
-        .map(spot -> spot.label("namespace"))
+        .map(sectionPath -> sectionPath.label("namespace"))
         .distinct()
         .forEach(
             namespace ->
@@ -115,23 +117,23 @@ public final class ConfigDiff {
 
   private static Optional<String> engine(FlattenedConfig lines, String namespace) {
     return lines.sections().stream()
-        .filter(spot -> spot.context().startsWith(ENGINE))
-        .filter(spot -> spot.label("namespace").equals(namespace))
-        .map(spot -> spot.label("storage-engine"))
+        .filter(sectionPath -> sectionPath.context().startsWith(ENGINE))
+        .filter(sectionPath -> sectionPath.label("namespace").equals(namespace))
+        .map(sectionPath -> sectionPath.label("storage-engine"))
         .findFirst();
   }
 
   /** Reports an added or removed admin section. */
   private void sections(Set<SectionPath> reported) {
-    for (SectionPath spot : allSections()) {
-      boolean named = spot.context().equals("network/admin");
-      if (named && isAddedOrRemoved(spot) && !reported.contains(spot)) {
+    for (SectionPath sectionPath : allSections()) {
+      boolean named = sectionPath.context().equals("network/admin");
+      if (named && isAddedOrRemoved(sectionPath) && !reported.contains(sectionPath)) {
         changes.add(
             classifier.change(
-                new ParameterKey(spot, "port"),
+                new ParameterKey(sectionPath, "port"),
                 ChangeImpact.RESTART,
                 "ports are opened at startup"));
-        reported.add(spot);
+        reported.add(sectionPath);
       }
     }
   }
@@ -153,8 +155,8 @@ public final class ConfigDiff {
     return SetConfigOrder.of(key.name(), before.value(key), after.value(key));
   }
 
-  private boolean isAddedOrRemoved(SectionPath spot) {
-    return before.sections().contains(spot) != after.sections().contains(spot);
+  private boolean isAddedOrRemoved(SectionPath sectionPath) {
+    return before.sections().contains(sectionPath) != after.sections().contains(sectionPath);
   }
 
   private Set<SectionPath> allSections() {

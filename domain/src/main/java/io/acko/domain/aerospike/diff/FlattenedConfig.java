@@ -27,24 +27,24 @@ record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> 
     return config;
   }
 
-  private void add(SectionPath spot, List<ConfItem> items, ParameterTable table) {
+  private void add(SectionPath sectionPath, List<ConfItem> items, ParameterTable table) {
     for (ConfItem item : items) {
       switch (item) {
-        case ConfBlock block -> open(spot, block, table);
+        case ConfBlock block -> open(sectionPath, block, table);
         // A storage engine without parameters is written without braces.
         case ConfSetting(String name, List<String> words)
-            when table.section(spot.context(), name).isPresent() ->
-            open(spot, new ConfBlock(name, words, List.of()), table);
+            when table.section(sectionPath.context(), name).isPresent() ->
+            open(sectionPath, new ConfBlock(name, words, List.of()), table);
         case ConfSetting(String name, List<String> words) -> {
-          Optional<ConfigParameter> parameter = table.parameter(spot.context(), name);
-          put(new ParameterKey(spot, name), parameter, words);
+          Optional<ConfigParameter> parameter = table.parameter(sectionPath.context(), name);
+          put(new ParameterKey(sectionPath, name), parameter, words);
         }
       }
     }
   }
 
-  private void open(SectionPath spot, ConfBlock block, ParameterTable table) {
-    SectionPath inner = spot.inside(block, table);
+  private void open(SectionPath sectionPath, ConfBlock block, ParameterTable table) {
+    SectionPath inner = sectionPath.inside(block, table);
     sections.add(inner);
     add(inner, block.items(), table);
   }

@@ -20,17 +20,17 @@ final class SetConfigFormatter {
         .map(SetConfigCommand::new);
   }
 
-  private static Optional<String> prefix(SectionPath spot) {
-    String namespace = NAMESPACE + ";namespace=" + spot.label(NAMESPACE) + ";";
-    return switch (spot.context()) {
+  private static Optional<String> prefix(SectionPath sectionPath) {
+    String namespace = NAMESPACE + ";namespace=" + sectionPath.label(NAMESPACE) + ";";
+    return switch (sectionPath.context()) {
       case "service" -> Optional.of("service;");
       case "network/heartbeat" -> Optional.of("network;heartbeat.");
       case "network/fabric" -> Optional.of("network;fabric.");
       case NAMESPACE -> Optional.of(namespace);
-      case SET -> Optional.of(namespace + "set=" + spot.label("set") + ";");
+      case SET -> Optional.of(namespace + "set=" + sectionPath.label("set") + ";");
       case GEO -> Optional.of(namespace + "geo2dsphere-within-");
       default ->
-          spot.context().startsWith("namespace/storage-engine-")
+          sectionPath.context().startsWith("namespace/storage-engine-")
               ? Optional.of(namespace)
               : Optional.empty();
     };

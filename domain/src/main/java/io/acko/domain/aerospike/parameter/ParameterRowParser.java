@@ -45,7 +45,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
           default -> throw new IllegalStateException(invalid("kind of section", words[1]));
         };
     return new ConfigSectionDefinition(
-        context, name, kind, edition(cells.get(1)), trait(2, "plural"), since(2));
+        context, name, kind, edition(cells.get(1)), flag(2, "plural"), since(2));
   }
 
   private static ConfigSectionDefinition.Named named(NumberRange bounds) {
@@ -65,7 +65,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
         fallback(cells.get(2)),
         setConfig(cells.get(3)),
         edition(cells.get(4)),
-        traits(),
+        flags(),
         most(),
         since(5));
   }
@@ -129,34 +129,34 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     };
   }
 
-  private Set<ParameterFlag> traits() {
+  private Set<ParameterFlag> flags() {
     Set<ParameterFlag> found = EnumSet.noneOf(ParameterFlag.class);
     for (String text : texts(5)) {
       boolean counted = text.startsWith("repeated ") || text.startsWith("since ");
-      if (!counted && !found.addAll(traits(text))) {
+      if (!counted && !found.addAll(flags(text))) {
         throw new IllegalStateException(invalid("trait", text));
       }
     }
     return found;
   }
 
-  private static List<ParameterFlag> traits(String text) {
+  private static List<ParameterFlag> flags(String text) {
     return List.of(ParameterFlag.values()).stream()
-        .filter(trait -> trait.text().equals(text))
+        .filter(flag -> flag.text().equals(text))
         .toList();
   }
 
   private int most() {
-    return trait(5, "repeated")
+    return flag(5, "repeated")
         .map(most -> most.equals("*") ? UNLIMITED : Integer.parseInt(most))
         .orElse(1);
   }
 
   private Optional<ServerVersion> since(int cell) {
-    return trait(cell, "since").flatMap(ServerVersion::parse);
+    return flag(cell, "since").flatMap(ServerVersion::parse);
   }
 
-  private Optional<String> trait(int cell, String word) {
+  private Optional<String> flag(int cell, String word) {
     return texts(cell).stream()
         .filter(text -> text.startsWith(word + " "))
         .map(text -> text.substring(word.length() + 1))

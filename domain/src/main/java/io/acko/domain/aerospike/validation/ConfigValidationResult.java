@@ -42,15 +42,16 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
    * @param size the number of pods in the cluster; 0 if unknown
    */
   public static ConfigValidationResult of(EffectiveConfig config, int size, ParameterTable table) {
-    List<ValidationFinding> draft = new ArrayList<>();
-    ParsedConfigSection root = new ConfigStanzaReader(table, draft).read(config.document());
-    List<ValidationFinding> syntaxErrors = ValidationFinding.errors(draft);
-    ConfigRuleContext context = new ConfigRuleContext(config.document(), root, size, table, draft);
+    List<ValidationFinding> collected = new ArrayList<>();
+    ParsedConfigSection root = new ConfigStanzaReader(table, collected).read(config.document());
+    List<ValidationFinding> syntaxErrors = ValidationFinding.errors(collected);
+    ConfigRuleContext context =
+        new ConfigRuleContext(config.document(), root, size, table, collected);
     new ServiceNetworkRules(context).validate();
     new NamespaceConfigRules(context).validate();
     return new ConfigValidationResult(
         root,
-        Stream.concat(config.findings().stream(), draft.stream())
+        Stream.concat(config.findings().stream(), collected.stream())
             .filter(finding -> !isCausedBy(syntaxErrors, finding))
             .distinct()
             .toList());

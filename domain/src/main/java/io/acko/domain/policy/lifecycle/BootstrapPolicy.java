@@ -37,10 +37,10 @@ public final class BootstrapPolicy implements ReconcilePolicy {
         .isPresent()) {
       return new PolicyResult.InSync();
     }
-    boolean wanted =
+    boolean needed =
         BootstrapState.of(context.observed()).filter(one -> !one.hasEnded()).isPresent();
     return PolicyResult.of(
-        wanted
+        needed
             ? apply(context, context.spec().bootstrap().orElseThrow(), restore)
             : restore.stream().map(one -> delete(context, one.metadata())).toList());
   }

@@ -77,14 +77,14 @@ public final class HibernationPolicy implements ReconcilePolicy {
             .isPresent();
     DisruptionRequest request = DisruptionRequest.hibernate(context.topology().pods());
     return switch (DisruptionPlanner.plan(context, request, "Hibernation", stopAll(context))) {
-      case PolicyResult.Apply act when written -> act;
+      case PolicyResult.Apply apply when written -> apply;
       case PolicyResult.Apply _ ->
           new PolicyResult.Wait(
               hibernating("All pods are about to stop", Optional.of(SOON)),
               Optional.of(context.operatorState().withHibernation(Optional.of(hibernation))));
-      case PolicyResult.Wait hold -> hold;
-      case PolicyResult.InSync satisfied -> satisfied;
-      case PolicyResult.Fail reject -> reject;
+      case PolicyResult.Wait wait -> wait;
+      case PolicyResult.InSync inSync -> inSync;
+      case PolicyResult.Fail fail -> fail;
     };
   }
 
@@ -94,11 +94,11 @@ public final class HibernationPolicy implements ReconcilePolicy {
     topology
         .statefulSets()
         .forEach(set -> replicas.put(set.name(), set.replicasIncludingHibernated()));
-    TreeMap<String, Uid> served = new TreeMap<>();
+    TreeMap<String, Uid> memberPods = new TreeMap<>();
     context.observed().pods().stream()
         .filter(pod -> pod.isServerReady() && topology.pods().contains(pod.name()))
-        .forEach(pod -> served.put(pod.name(), pod.uid()));
-    return new HibernationState(replicas, served, context.now().truncatedTo(ChronoUnit.MILLIS));
+        .forEach(pod -> memberPods.put(pod.name(), pod.uid()));
+    return new HibernationState(replicas, memberPods, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 
   /**

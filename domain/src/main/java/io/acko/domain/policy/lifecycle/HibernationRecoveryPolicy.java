@@ -48,11 +48,11 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
   private static HibernationState recovered(
       ReconcileContext context, List<RackStatefulSet> hibernated) {
     TreeMap<String, Integer> replicas = new TreeMap<>();
-    TreeMap<String, Uid> served = new TreeMap<>();
+    TreeMap<String, Uid> memberPods = new TreeMap<>();
     for (RackStatefulSet set : hibernated) {
       replicas.put(set.name(), set.hibernatedReplicas());
-      set.podsIncludingHibernated().forEach(pod -> served.put(pod, GONE));
+      set.podsIncludingHibernated().forEach(pod -> memberPods.put(pod, GONE));
     }
-    return new HibernationState(replicas, served, context.now().truncatedTo(ChronoUnit.MILLIS));
+    return new HibernationState(replicas, memberPods, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 }

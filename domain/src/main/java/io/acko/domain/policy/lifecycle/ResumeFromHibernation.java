@@ -125,7 +125,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     List<WriteStep> steps = new ArrayList<>();
     if (hibernation.memberPods().size() > 1) {
       if (!servers.isEmpty()) {
-        steps.add(setMinClusterSize(context, servers, least()));
+        steps.add(setMinClusterSize(context, servers, minClusterSize()));
       }
       context.observed().pods().stream()
           .filter(pod -> !pod.terminating())
@@ -136,8 +136,9 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
           .map(ResumeFromHibernation::mark)
           .forEach(steps::add);
     }
-    PersistedOperatorState awake = context.operatorState().withHibernation(Optional.empty());
-    return new PolicyResult.Apply(steps, Optional.of(context.operatorState()), Optional.of(awake));
+    PersistedOperatorState resumed = context.operatorState().withHibernation(Optional.empty());
+    return new PolicyResult.Apply(
+        steps, Optional.of(context.operatorState()), Optional.of(resumed));
   }
 
   private static WriteStep mark(ObservedPod pod) {
@@ -151,7 +152,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
         : new WriteStep.Annotate(pod.ref(), ObjectNames.DYNAMIC_CONFIG_RUN_ID, NO_RUN, seen);
   }
 
-  private int least() {
+  private int minClusterSize() {
     return ServerConfig.ofRacks(context.spec())
         .mapToInt(ServerConfig::minClusterSize)
         .max()
@@ -160,9 +161,10 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
 
   /** Returns the step that sets min-cluster-size on running nodes. */
   static WriteStep setMinClusterSize(
-      ReconcileContext reconcileContext, List<AerospikeEndpoint> servers, int least) {
+      ReconcileContext reconcileContext, List<AerospikeEndpoint> servers, int minClusterSize) {
     SetConfigCommand command =
-        new SetConfigCommand("set-config:context=service;" + MinClusterSize.SETTING + "=" + least);
+        new SetConfigCommand(
+            "set-config:context=service;" + MinClusterSize.SETTING + "=" + minClusterSize);
     return new WriteStep.SendInfoCommands(
         reconcileContext.names().self(), servers, List.of(new AdminCommand.SetConfig(command)));
   }

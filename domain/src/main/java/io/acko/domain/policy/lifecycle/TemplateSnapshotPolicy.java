@@ -37,8 +37,8 @@ public final class TemplateSnapshotPolicy implements ReconcilePolicy {
                   + " values into the spec and remove spec.templateRef",
               Optional.of(RECHECK)));
     }
-    boolean asked = resource.templateResolver().resyncRequested();
-    return asked && isFulfilled(resource)
+    boolean requested = resource.templateResolver().resyncRequested();
+    return requested && isFulfilled(resource)
         ? new PolicyResult.Apply(List.of(removeAnnotation(resource)))
         : new PolicyResult.InSync();
   }

@@ -35,7 +35,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return blockedPods.stream()
-        .filter(pod -> obstacle(context.observed(), pod).isEmpty())
+        .filter(pod -> blocker(context.observed(), pod).isEmpty())
         .findFirst()
         .map(pod -> move(context, pod))
         .orElseGet(() -> cannotMove(context, blockedPods.getFirst()));
@@ -57,7 +57,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
     return down.map(List::of).orElse(all);
   }
 
-  private static Optional<String> obstacle(ObservedCluster observed, ObservedPod pod) {
+  private static Optional<String> blocker(ObservedCluster observed, ObservedPod pod) {
     return ReschedulingEstimator.blocker(
         observed, pod, RackTopology.of(observed).rackOf(pod.name()));
   }
@@ -83,7 +83,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
                 + " cannot be moved off Kubernetes node "
                 + pod.nodeName().orElseThrow()
                 + ", which is in spec.k8sNodeBlockList: "
-                + obstacle(context.observed(), pod).orElse(""),
+                + blocker(context.observed(), pod).orElse(""),
             Optional.of(RECHECK)));
   }
 }

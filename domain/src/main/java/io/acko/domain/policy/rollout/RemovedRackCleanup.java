@@ -43,8 +43,8 @@ final class RemovedRackCleanup {
         object.ref().kind() == ObjectKind.CONFIG_MAP
             ? context.names().rackOf(object.ref())
             : Optional.empty();
-    boolean ours = context.resource().manages(object);
-    return ours
+    boolean managed = context.resource().manages(object);
+    return managed
         && rack.filter(id -> context.spec().rack(id).isEmpty())
             .filter(id -> topology.forRack(id).isEmpty())
             .isPresent();

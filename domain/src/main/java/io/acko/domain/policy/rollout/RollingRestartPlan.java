@@ -37,11 +37,11 @@ record RollingRestartPlan(
     List<ObservedPod> due) {
 
   static RollingRestartPlan of(ObservedCluster observed, PersistedOperatorState storedState) {
-    RackTopology formation = RackTopology.of(observed);
+    RackTopology topology = RackTopology.of(observed);
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
     List<ObservedPod> due = new ArrayList<>();
-    for (RackStatefulSet set : formation.statefulSets()) {
+    for (RackStatefulSet set : topology.statefulSets()) {
       for (String name : set.pods().reversed()) {
         observed
             .pod(name)
@@ -53,7 +53,7 @@ record RollingRestartPlan(
             .ifPresent(due::add);
       }
     }
-    return new RollingRestartPlan(observed, storedState, formation, revisions, due);
+    return new RollingRestartPlan(observed, storedState, topology, revisions, due);
   }
 
   /** Returns why a pod needs a restart regardless of its revision, if it does. */
@@ -80,7 +80,7 @@ record RollingRestartPlan(
   Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
         .or(() -> first(pod -> !pod.server().isServing()))
-        .or(() -> first(this::isStray))
+        .or(() -> first(this::isIsolated))
         .or(this::withLostVolume)
         .or(() -> first(pod -> OrderedPodCreation.blocksNewCluster(observed, operatorState, pod)));
   }
@@ -100,7 +100,7 @@ record RollingRestartPlan(
   /**
    * Requires a recorded node loss. In a cluster of two, the pod that stayed also looks isolated.
    */
-  private boolean isStray(ObservedPod pod) {
+  private boolean isIsolated(ObservedPod pod) {
     return operatorState.disruption().lostNodes().containsKey(pod.name())
         && SplitBrainNodes.isIsolated(observed, pod.name());
   }
@@ -160,10 +160,10 @@ record RollingRestartPlan(
    * succeeded. Pods are refilled one at a time.
    */
   private int batch(RackStatefulSet set) {
-    int asked =
+    int requested =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
     return hasCanary(set) && due.stream().noneMatch(this::refills)
-        ? Math.max(1, Math.min(asked, NodeFailureTolerance.maxNodesDown(observed)))
+        ? Math.max(1, Math.min(requested, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
   }
 

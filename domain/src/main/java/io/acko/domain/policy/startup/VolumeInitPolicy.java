@@ -69,7 +69,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
     Stream<WriteStep> states = marked.stream().flatMap(pvc -> state(observed, pvc, pod).stream());
     boolean complete = marked.size() == mark.map(one -> one.volumes().size()).orElse(0);
     return Stream.concat(
-            states, complete ? order(observed, set, marked, pod).stream() : Stream.of())
+            states, complete ? command(observed, set, marked, pod).stream() : Stream.of())
         .toList();
   }
 
@@ -79,13 +79,13 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
         .map(next -> WriteStep.Annotate.of(pvc.object(), ObjectNames.VOLUME_STATE, next.text()));
   }
 
-  private static Optional<WriteStep> order(
+  private static Optional<WriteStep> command(
       ObservedCluster observed, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
     List<VolumeInitStateMachine> volumes =
         pvcs.stream().map(pvc -> progress(observed, pvc, pod)).toList();
     int threads = storage(observed.resource().spec(), set).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
-        .map(order -> WriteStep.Annotate.of(pod, ObjectNames.VOLUME_INIT_COMMAND, order));
+        .map(command -> WriteStep.Annotate.of(pod, ObjectNames.VOLUME_INIT_COMMAND, command));
   }
 
   private static Storage storage(ClusterSpec spec, RackStatefulSet set) {

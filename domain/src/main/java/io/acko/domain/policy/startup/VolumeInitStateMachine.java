@@ -24,8 +24,8 @@ record VolumeInitStateMachine(
   /** Returns the next state of the PVC; empty if it does not change. */
   Optional<VolumeInitState> next(ObservedPod pod) {
     return pod.volumes()
-        .filter(preparation -> !preparation.startedUnattended())
-        .map(preparation -> ofWaiting(pod.uid(), preparation))
+        .filter(volumeInit -> !volumeInit.startedUnattended())
+        .map(volumeInit -> ofWaiting(pod.uid(), volumeInit))
         .orElseGet(() -> ofStarted(pod.uid()));
   }
 
@@ -38,17 +38,17 @@ record VolumeInitStateMachine(
     };
   }
 
-  private Optional<VolumeInitState> ofWaiting(Uid pod, ObservedVolumeInit preparation) {
+  private Optional<VolumeInitState> ofWaiting(Uid pod, ObservedVolumeInit volumeInit) {
     return switch (state) {
-      case VolumeInitState.Pending(VolumeInitState.Task task, String mark) ->
-          Optional.of(begun(task, mark, pod, preparation));
-      case VolumeInitState.InProgress(VolumeInitState.Task task, String mark, Uid other)
+      case VolumeInitState.Pending(VolumeInitState.Task task, String marker) ->
+          Optional.of(begun(task, marker, pod, volumeInit));
+      case VolumeInitState.InProgress(VolumeInitState.Task task, String marker, Uid other)
           when !other.equals(pod) ->
-          Optional.of(begun(task, mark, pod, preparation));
+          Optional.of(begun(task, marker, pod, volumeInit));
       case VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _) ->
           method(task) == VolumeInitMethod.NONE
-                  || (preparation.completed()
-                      && VolumeInitCommand.covers(preparation.command(), volume))
+                  || (volumeInit.completed()
+                      && VolumeInitCommand.covers(volumeInit.command(), volume))
               ? Optional.of(new VolumeInitState.InUse(pod))
               : Optional.empty();
       case VolumeInitState.InUse(Uid other) ->
@@ -59,9 +59,9 @@ record VolumeInitStateMachine(
 
   /** If the markers differ, other pods may have used the volume without recording it. */
   private VolumeInitState begun(
-      VolumeInitState.Task task, String mark, Uid pod, ObservedVolumeInit preparation) {
-    return mark.equals(preparation.marker()) && method(task) != VolumeInitMethod.NONE
-        ? new VolumeInitState.InProgress(task, mark, pod)
+      VolumeInitState.Task task, String marker, Uid pod, ObservedVolumeInit volumeInit) {
+    return marker.equals(volumeInit.marker()) && method(task) != VolumeInitMethod.NONE
+        ? new VolumeInitState.InProgress(task, marker, pod)
         : new VolumeInitState.InUse(pod);
   }
 

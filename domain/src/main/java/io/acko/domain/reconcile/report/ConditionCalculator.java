@@ -433,13 +433,13 @@ final class ConditionCalculator {
     }
   }
 
-  private void put(ConditionType type, Status truth, String reason, String message) {
+  private void put(ConditionType type, Status status, String reason, String message) {
     ClusterResource resource = input.observed().resource();
     Instant since =
         resource
             .status()
             .condition(type)
-            .filter(before -> before.status() == truth)
+            .filter(before -> before.status() == status)
             .filter(
                 before ->
                     SafetyCheck.isTimedWait(before.reason()) == SafetyCheck.isTimedWait(reason))
@@ -449,7 +449,7 @@ final class ConditionCalculator {
         type,
         new Condition(
             type,
-            truth,
+            status,
             reason,
             TextTruncation.truncate(message, MESSAGE_BYTES),
             resource.generation(),

@@ -102,10 +102,10 @@ public final class StalePvcCheck {
    * to this cluster, or if a new cluster adopts all PVCs of a former one.
    */
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
-    boolean ours =
+    boolean owned =
         ClusterPvcs.clusterUid(pvc).equals(Optional.of(observed.resource().uid().text()));
     return RackTopology.of(observed).forRack(rack.id()).isPresent()
-        || (!ours && observed.resource().status().appliedSpec().isPresent());
+        || (!owned && observed.resource().status().appliedSpec().isPresent());
   }
 
   private static String wipeMessage(ObservedCluster observed, Rack rack, Volume volume) {

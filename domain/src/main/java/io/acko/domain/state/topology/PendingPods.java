@@ -211,7 +211,7 @@ public final class PendingPods {
   }
 
   private Optional<String> notCreated(RackStatefulSet set, String name) {
-    return namesake(name)
+    return podWithSameName(name)
         .filter(pod -> !pod.owner().equals(Optional.of(set.object().uid())))
         .map(
             pod ->
@@ -224,7 +224,7 @@ public final class PendingPods {
         .or(() -> creationError(set, name));
   }
 
-  private Optional<ObservedObject> namesake(String pod) {
+  private Optional<ObservedObject> podWithSameName(String pod) {
     return observed.kubernetes().unwatched().of(new ObjectRef(ObjectKind.POD, pod))
             instanceof ObjectLookup.Found(ObservedObject found)
         ? Optional.of(found)
@@ -236,7 +236,7 @@ public final class PendingPods {
     return ObservedEvent.latest(
             events(set.object().uid())
                 .filter(event -> event.message().contains("Pod " + name + " in ")))
-        .filter(event -> event.reason().equals("FailedCreate") && namesake(name).isEmpty())
+        .filter(event -> event.reason().equals("FailedCreate") && podWithSameName(name).isEmpty())
         .map(ObservedEvent::message)
         .map(
             text ->

@@ -74,7 +74,7 @@ public final class LoggingListener implements ReconcileListener {
           case CONFLICT -> "Reconcile interrupted by a write conflict";
           case FAILED -> "Reconcile failed";
         };
-    String detail = summary.failure().map(Failure::message).orElse(report.remark());
+    String detail = summary.failure().map(Failure::message).orElse(report.earlyEndReason());
     return detail.isEmpty() ? result : result + ": " + detail;
   }
 }

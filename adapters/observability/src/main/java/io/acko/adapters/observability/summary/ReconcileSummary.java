@@ -47,7 +47,7 @@ public record ReconcileSummary(
 
   private static Optional<Failure> failureOf(ReconcileReport report) {
     if (report.isInternalError()) {
-      return Optional.of(new Failure.Unexpected(report.remark()));
+      return Optional.of(new Failure.Unexpected(report.earlyEndReason()));
     }
     return report
         .decision()

@@ -103,8 +103,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
   @Override
   public void onReconciled(ReconcileReport report) {
-    if (!report.remark().isEmpty()) {
-      engine.addTrace("operator", "remark", report.remark());
+    if (!report.earlyEndReason().isEmpty()) {
+      engine.addTrace("operator", "remark", report.earlyEndReason());
     }
   }
 

@@ -14,7 +14,7 @@ public final class NoExceptionOracle implements Oracle {
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     if (end.finish().report().isInternalError()) {
-      violations.report(this, key + ": " + end.finish().report().remark());
+      violations.report(this, key + ": " + end.finish().report().earlyEndReason());
     }
   }
 }
