@@ -70,7 +70,7 @@ class NodeInfoQueryTest {
     "statistics, cluster_key, membership.key",
     "statistics, cluster_integrity, membership.integrity",
     "statistics, cluster_is_member, membership.member",
-    "statistics, cluster_duplicate_nodes, membership.twins",
+    "statistics, cluster_duplicate_nodes, membership.duplicateIds",
     "statistics, migrate_allowed, migrations.allowed",
     "statistics, migrate_partitions_remaining, migrations.partitionsRemaining",
     "statistics, uptime, host.uptime",
