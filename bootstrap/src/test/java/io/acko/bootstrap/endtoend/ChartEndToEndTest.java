@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that the API server accepts the chart's objects and that they suffice to run a cluster.
@@ -91,11 +93,12 @@ class ChartEndToEndTest {
    * A field that the API server drops or changes is drift in Argo CD. Uses a dry run, because a
    * webhook without a backend would break other tests.
    */
-  @Test
-  void apiServerKeepsEveryFieldOfDefaultChart(ControlPlane controlPlane) {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{hostNetwork: true, namespaces: [default], crds: {install: false}}"})
+  void apiServerKeepsEveryRenderedField(String values, ControlPlane controlPlane) {
     try (KubernetesClient client = controlPlane.newClient();
         ScratchNamespace namespace = ScratchNamespace.create(client, "chart")) {
-      String rendered = RenderedChart.text("acko", namespace.name(), "");
+      String rendered = RenderedChart.text("acko", namespace.name(), values);
       List<HasMetadata> objects = objects(client, rendered);
       assertThat(objects)
           .extracting(HasMetadata::getKind)

@@ -79,7 +79,7 @@ class HelmTest {
   /** Changes every webhook while no operator is running that could restore the caBundle. */
   private void upgrade(Shell shell) throws IOException, InterruptedException {
     shell.runScript(
-        "helm upgrade acko ./chart -n acko-system --reuse-values --set 'namespaces={default}'");
+        "helm upgrade acko ./chart -n acko-system --reset-then-reuse-values --set 'namespaces={default}'");
     assertThat(shell.runScript("kubectl get validatingwebhookconfigurations -o yaml"))
         .contains("kubernetes.io/metadata.name");
   }

@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.bootstrap.Wiring;
 import io.acko.domain.disruption.DataLossOverride;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,7 @@ class ManualInstallTest {
         KubernetesClient client = own.newClient()) {
       Shell shell = new Shell(own, bin, "");
       client.resource(MonitoringEndToEndTest.definition("PrometheusRule")).create();
-      shell.runScript("acko crds | kubectl apply --server-side -f -");
+      shell.runScript("kubectl apply --server-side -f chart/files/crds");
       var definitions = client.apiextensions().v1().customResourceDefinitions();
       await()
           .atMost(OperatorFixture.TIMEOUT)
@@ -45,9 +47,9 @@ class ManualInstallTest {
       await()
           .atMost(OperatorFixture.TIMEOUT)
           .untilAsserted(() -> shell.runScript("kubectl apply -f samples/memory-3.yaml"));
-      lookAfterTheSample(shell, client);
+      reconcileSample(shell, client);
       shell.runScript("kubectl apply -k deploy");
-      shell.runScript("acko alerts --lease-namespace acko-system | kubectl apply -f -");
+      shell.runScript("kubectl apply -f " + printed("alerts", "--lease-namespace", "acko-system"));
       awaitEdit(shell, "failed calling webhook");
 
       shell.runScript("kubectl delete -k deploy");
@@ -55,7 +57,7 @@ class ManualInstallTest {
       assertThat(client.namespaces().withName("acko-system").get()).isNull();
 
       shell.runScript("kubectl create namespace acko-system");
-      shell.runScript("acko rbac | kubectl apply -f -");
+      shell.runScript("kubectl apply -f " + printed("rbac"));
       shell.runScript("acko webhook --install");
       runWithItsWebhook(shell, client);
       awaitEdit(shell, "failed calling webhook");
@@ -72,7 +74,12 @@ class ManualInstallTest {
     }
   }
 
-  private static void lookAfterTheSample(Shell shell, KubernetesClient client)
+  /** Saves a command's output. It runs in this process, because a JVM takes seconds to start. */
+  private Path printed(String... command) throws IOException {
+    return Files.writeString(bin.resolve(command[0] + ".yaml"), Wiring.run(command));
+  }
+
+  private static void reconcileSample(Shell shell, KubernetesClient client)
       throws IOException, InterruptedException {
     shell.runUntil(
         RUN + " --kubeconfig \"$KUBECONFIG\" --lease-namespace default",
