@@ -61,13 +61,7 @@ class BackupE2E {
 
   /** Applies what a user keeps in Git, and waits until the cluster is Ready. */
   private static void applyManifests(ClusterUnderTest cluster, String store) {
-    cluster
-        .client()
-        .namespaces()
-        .withName(cluster.namespace())
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\":{\"labels\":{\"pod-security.kubernetes.io/enforce\":\"restricted\"}}}");
+    cluster.enforceRestrictedPodSecurity();
     cluster.createObjects(
         """
         apiVersion: acko.io/v1alpha1

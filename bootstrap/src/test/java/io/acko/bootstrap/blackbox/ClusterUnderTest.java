@@ -44,6 +44,9 @@ final class ClusterUnderTest implements AutoCloseable {
   private static final String SMALL =
       "podSpec: {aerospikeContainer: {resources: {requests: {cpu: 100m, memory: 256Mi}}}}";
 
+  /** Images before 8.1.2, which do not have the sample's {@code cgroup-mem-tracking}. */
+  private static final String BEFORE_CGROUP_TRACKING = ".*:(ce-)?8\\.(0|1\\.[01])\\b.*";
+
   private final Installation installation;
   private final KubernetesClient client;
   private final ScratchNamespace namespace;
@@ -64,6 +67,9 @@ final class ClusterUnderTest implements AutoCloseable {
     mergeSpec(cluster, SMALL);
     Optional.ofNullable(System.getProperty("e2e.server-image"))
         .ifPresent(image -> mergeSpec(cluster, "image: " + image));
+    if (cluster.<String>get("spec", "image").matches(BEFORE_CGROUP_TRACKING)) {
+      mergeSpec(cluster, "aerospikeConfig: {service: {cgroup-mem-tracking: null}}");
+    }
     return cluster;
   }
 
@@ -157,6 +163,16 @@ final class ClusterUnderTest implements AutoCloseable {
             .run((words + " -n " + namespace()).split(" "));
     System.out.printf("$ acko %s%n%s%s", words, result.out(), result.err());
     return result;
+  }
+
+  /** Makes this namespace admit only pods that pass the restricted Pod Security Standard. */
+  void enforceRestrictedPodSecurity() {
+    client
+        .namespaces()
+        .withName(namespace())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"labels\":{\"pod-security.kubernetes.io/enforce\":\"restricted\"}}}");
   }
 
   /** Creates other objects in this namespace. */

@@ -151,19 +151,24 @@ final class Installation implements AutoCloseable {
                             event.getReason(),
                             event.getMessage())),
             pods.stream().map(Serialization::asYaml),
-            Stream.concat(pods.stream(), operatorPods().stream()).map(this::log))
+            Stream.concat(pods.stream(), operatorPods().stream()).flatMap(this::logs))
         .flatMap(part -> part)
         .collect(Collectors.joining("\n"));
   }
 
-  private String log(Pod pod) {
-    String title = "--- log of " + pod.getMetadata().getName() + "\n";
+  private Stream<String> logs(Pod pod) {
+    return Stream.concat(
+            pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+        .map(container -> log(pod, container.getName()));
+  }
+
+  private String log(Pod pod, String container) {
+    String title = "--- log of " + pod.getMetadata().getName() + "/" + container + "\n";
     KubernetesClient withoutRetries =
         client
             .newClient(new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build())
             .adapt(KubernetesClient.class);
     try {
-      String container = pod.getSpec().getContainers().getFirst().getName();
       return title
           + withoutRetries
               .pods()

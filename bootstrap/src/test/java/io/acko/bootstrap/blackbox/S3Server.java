@@ -33,7 +33,7 @@ final class S3Server implements AutoCloseable {
             args:
               - |
                 cd /tmp
-                weed server -dir=/tmp -ip=127.0.0.1 -ip.bind=0.0.0.0 -s3 -master.volumeSizeLimitMB=256 -volume.max=32 &
+                weed server -dir=/tmp -ip=127.0.0.1 -ip.bind=0.0.0.0 -s3 -master.telemetry=false -master.volumeSizeLimitMB=256 -volume.max=32 &
                 until echo s3.bucket.list | weed shell | grep backups; do
                   sleep 1
                   echo s3.bucket.create -name backups | weed shell
