@@ -17,6 +17,10 @@
     <!-- An image with Java 25, or tar:// and a file that docker save wrote. -->
     <image.base>eclipse-temurin:25-jre</image.base>
     <skipTests>false</skipTests>
+    <!-- mvn verify builds the images of the profile "release" without a base image, so that it downloads none. -->
+    <release.base>scratch</release.base>
+    <release.directory>${project.build.directory}/image</release.directory>
+    <release.phase>pre-integration-test</release.phase>
   </properties>
 
   <dependencies>
@@ -380,6 +384,48 @@
             </configuration>
           </execution>
           <execution>
+            <id>release-amd64</id>
+            <phase>${release.phase}</phase>
+            <goals>
+              <goal>buildTar</goal>
+            </goals>
+            <configuration>
+              <from>
+                <image>${release.base}</image>
+                <platforms>
+                  <platform>
+                    <os>linux</os>
+                    <architecture>amd64</architecture>
+                  </platform>
+                </platforms>
+              </from>
+              <outputPaths>
+                <tar>${release.directory}/image-amd64.tar</tar>
+              </outputPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>release-arm64</id>
+            <phase>${release.phase}</phase>
+            <goals>
+              <goal>buildTar</goal>
+            </goals>
+            <configuration>
+              <from>
+                <image>${release.base}</image>
+                <platforms>
+                  <platform>
+                    <os>linux</os>
+                    <architecture>arm64</architecture>
+                  </platform>
+                </platforms>
+              </from>
+              <outputPaths>
+                <tar>${release.directory}/image-arm64.tar</tar>
+              </outputPaths>
+            </configuration>
+          </execution>
+          <execution>
             <id>tested-image-again</id>
             <phase>integration-test</phase>
             <goals>
@@ -417,6 +463,40 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Builds the images that a release publishes. -->
+      <id>release</id>
+      <properties>
+        <release.base>${image.base}</release.base>
+        <release.directory>${project.build.directory}/release</release.directory>
+        <release.phase>package</release.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Links the image to the repository that builds it. -->
+      <id>github</id>
+      <activation>
+        <property>
+          <name>env.GITHUB_ACTIONS</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <configuration>
+              <container>
+                <labels>
+                  <org.opencontainers.image.source>${env.GITHUB_SERVER_URL}/${env.GITHUB_REPOSITORY}</org.opencontainers.image.source>
+                  <org.opencontainers.image.revision>${env.GITHUB_SHA}</org.opencontainers.image.revision>
+                </labels>
+              </container>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Each JVM would install the operator again. -->
       <id>e2e</id>
