@@ -3,7 +3,7 @@
 # Run it with: bootstrap/bin/acko simulate bootstrap/samples/scenario-faults.yaml
 cluster: memory-8.yaml
 nodes: 9
-limit: 8h
+limit: 2h
 migrationSlowdown: 20
 events:
   - at: 30s
@@ -16,9 +16,9 @@ events:
     failNode: memory-8-0-5
   - when: settled
     restoreNode: memory-8-0-5
-  - at: 2h
+  - at: 20m
     do: pause
-  - at: 2h1m
+  - at: 21m
     change: {spec: {size: 7}}
-  - at: 2h10m
+  - at: 25m
     do: resume

@@ -43,7 +43,8 @@ final class JobRunner {
     this.home = home;
     Files.createDirectories(programs());
     Files.createDirectories(volume());
-    shell("\"$(command -v busybox)\" --install -s " + programs());
+    // JUnit logs a warning for each link that points outside of a temporary directory.
+    shell("cp \"$(command -v busybox)\" busybox && ./busybox --install -s " + programs());
   }
 
   /** Returns the first directory on the containers' PATH. */

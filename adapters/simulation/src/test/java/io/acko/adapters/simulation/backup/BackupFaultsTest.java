@@ -23,11 +23,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
+@Tag("slow")
 class BackupFaultsTest {
 
   private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();

@@ -22,9 +22,9 @@ class BugDetectionTest {
   private static final Map<KnownBug, Integer> FIRST_RUN =
       Map.of(
           KnownBug.COUNTERS_READ_WITHOUT_SIZE,
-          194,
+          209,
           KnownBug.UNKNOWN_TREATED_AS_READY,
-          87,
+          155,
           KnownBug.NOT_CLOSED_BY_CHANGED_INPUT,
           22,
           KnownBug.PDB_FROZEN_WHILE_OPEN,

@@ -49,7 +49,7 @@ class OverviewPageTest {
   @Test
   void showsCauseAndAgeOfOpenBreaker() {
     assertThat(article("shop/prices").getTextContent())
-        .contains("breaker open for 13 min, next trial in ")
+        .contains("breaker open for 3 min, next trial in ")
         .contains("'xdr' is Enterprise-only", "force-reconcile");
     assertThat(article("shop/carts").getTextContent()).contains("breaker closed");
   }

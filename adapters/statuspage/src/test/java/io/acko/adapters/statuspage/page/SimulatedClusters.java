@@ -41,25 +41,25 @@ final class SimulatedClusters {
 
   /** Creates one cluster in each state that the page distinguishes. */
   static SimulatedClusters inEveryState() {
-    SimulatedClusters executed = new SimulatedClusters();
-    executed.create("shop", "carts", "memory-3.yaml");
-    executed.create("shop", "prices", "memory-3.yaml");
-    executed.create("shop", "sessions", "memory-8.yaml");
-    executed.create("search", "racks", "racks-4.yaml");
-    executed.create("search", "terms", "memory-3.yaml");
-    executed.run(Duration.ofMinutes(30));
-    executed.edit(
+    SimulatedClusters clusters = new SimulatedClusters();
+    clusters.create("shop", "carts", "memory-3.yaml");
+    clusters.create("shop", "prices", "memory-3.yaml");
+    clusters.create("shop", "sessions", "memory-8.yaml");
+    clusters.create("search", "racks", "racks-4.yaml");
+    clusters.create("search", "terms", "memory-3.yaml");
+    clusters.run(Duration.ofMinutes(5));
+    clusters.edit(
         "shop",
         "prices",
         spec ->
             spec.with(
                 "aerospikeConfig", spec.map("aerospikeConfig").with("xdr", JsonObject.EMPTY)));
-    executed.edit("search", "terms", spec -> spec.with("paused", JsonValue.of(true)));
-    executed.run(Duration.ofMinutes(12));
-    executed.edit("shop", "sessions", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
-    executed.edit("search", "racks", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
-    executed.run(Duration.ofSeconds(95));
-    return executed;
+    clusters.edit("search", "terms", spec -> spec.with("paused", JsonValue.of(true)));
+    clusters.run(Duration.ofMinutes(2));
+    clusters.edit("shop", "sessions", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
+    clusters.edit("search", "racks", spec -> spec.with("image", JsonValue.of(OTHER_IMAGE)));
+    clusters.run(Duration.ofSeconds(95));
+    return clusters;
   }
 
   void create(String namespace, String name, String sample) {

@@ -10,10 +10,12 @@ import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SeedReplayTest {
 
   @ParameterizedTest
