@@ -30,11 +30,11 @@ class StoreConformanceTest {
   private static final int CALLS = Integer.getInteger("conformance.calls", 150);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  @AutoClose private final ApiContractEnvironment engine;
+  @AutoClose private final ApiContractEnvironment environment;
 
   StoreConformanceTest(ControlPlane controlPlane) {
-    engine = new ApiContractEnvironment(controlPlane);
-    engine.createNode();
+    environment = new ApiContractEnvironment(controlPlane);
+    environment.createNode();
   }
 
   static List<Long> seeds() {
@@ -44,8 +44,8 @@ class StoreConformanceTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void responsesMatchRealApiServer(long seed) {
-    ApiServerUnderTest real = new ApiServerUnderTest(engine.api(), engine.namespace());
-    ApiServerUnderTest simulated = simulated(engine.namespace());
+    ApiServerUnderTest real = new ApiServerUnderTest(environment.api(), environment.namespace());
+    ApiServerUnderTest simulated = simulated(environment.namespace());
     SplittableRandom random = new SplittableRandom(seed);
     List<ApiCall> asked = new ArrayList<>();
     List<String> differences = new ArrayList<>();

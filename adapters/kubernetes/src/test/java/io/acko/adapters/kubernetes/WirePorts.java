@@ -26,14 +26,11 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -91,7 +88,7 @@ final class WirePorts implements KubernetesPorts {
     return (cluster, query) -> {
       UnwatchedResources read = reader.read(cluster, query);
       var health = new TreeMap<>(read.nodeHealth());
-      health.replaceAll((node, _) -> new Reading.Known<>(health(node)));
+      health.replaceAll((node, _) -> new Reading.Known<>(kubernetes.health(node)));
       return new UnwatchedResources(
           read.objects(),
           read.schedulableNodes(),
@@ -101,15 +98,6 @@ final class WirePorts implements KubernetesPorts {
           health,
           read.volumeHosts());
     };
-  }
-
-  private KubernetesNodeHealth health(String node) {
-    Optional<Instant> since = kubernetes.unreachableSince(node);
-    var state =
-        since.isPresent()
-            ? KubernetesNodeHealth.State.UNREACHABLE
-            : KubernetesNodeHealth.State.READY;
-    return new KubernetesNodeHealth(node, state, since, /* outOfService= */ false);
   }
 
   @Override

@@ -2,8 +2,6 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.http.HealthCheck;
-import io.acko.adapters.observability.http.HttpTelemetryEndpoint;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -15,18 +13,15 @@ import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,32 +32,6 @@ class MetricsListenerTest {
       new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final MetricsListener listener = new MetricsListener(registry);
-  private Optional<String> healthProblem = Optional.empty();
-  private final HttpTelemetryEndpoint endpoint =
-      new HttpTelemetryEndpoint(
-          0,
-          registry,
-          new HealthCheck() {
-            @Override
-            public Optional<String> livenessFailure() {
-              return healthProblem;
-            }
-
-            @Override
-            public Optional<String> readinessFailure() {
-              return Optional.of("not yet");
-            }
-          });
-
-  @BeforeEach
-  void begin() {
-    endpoint.listen(0);
-  }
-
-  @AfterEach
-  void end() {
-    endpoint.close();
-  }
 
   @Test
   @Tag("F004")
@@ -74,7 +43,7 @@ class MetricsListenerTest {
     ClusterStatus open = reconcile(spec, 1, ClusterStatus.NONE, Clusters.NOON);
     reconcile(spec, 1, open, Clusters.NOON.plusSeconds(60));
 
-    assertThat(get("/metrics"))
+    assertThat(metrics())
         .contains("acko_reconcile_failures_total{kind=\"permanent\"")
         .contains("acko_circuit_breaker_state" + CLUSTER + " 2.0")
         .contains("acko_circuit_breaker_active" + CLUSTER + " 1.0")
@@ -87,7 +56,7 @@ class MetricsListenerTest {
 
     reconcile(Clusters.specDocument(3), 2, open, Clusters.NOON.plusSeconds(90));
 
-    assertThat(get("/metrics"))
+    assertThat(metrics())
         .contains("acko_circuit_breaker_state" + CLUSTER + " 0.0")
         .contains("cause=\"InputChanged\",from=\"open\",to=\"closed\"} 1.0");
   }
@@ -97,7 +66,7 @@ class MetricsListenerTest {
     JsonObject paused = Clusters.specDocument(3).with("paused", JsonValue.of(true));
     ClusterStatus status = reconcile(paused, 1, ClusterStatus.NONE, Clusters.NOON);
     reconcile(paused, 1, status, Clusters.NOON.plusSeconds(90));
-    assertThat(get("/metrics"))
+    assertThat(metrics())
         .contains(
             "acko_cluster_paused_timestamp_seconds"
                 + CLUSTER
@@ -105,7 +74,7 @@ class MetricsListenerTest {
                 + (double) Clusters.NOON.getEpochSecond());
 
     reconcile(Clusters.specDocument(3), 2, status, Clusters.NOON.plusSeconds(120));
-    assertThat(get("/metrics"))
+    assertThat(metrics())
         .contains("acko_cluster_paused_timestamp_seconds" + CLUSTER + " 0.0")
         .contains("acko_cluster_paused_duration_seconds_count" + CLUSTER + " 1")
         .contains("acko_cluster_paused_duration_seconds_sum" + CLUSTER + " 120.0");
@@ -115,19 +84,11 @@ class MetricsListenerTest {
   @Tag("B160")
   void removesSeriesOfADeletedCluster() throws Exception {
     reconcile(Clusters.specDocument(3), 1, ClusterStatus.NONE, Clusters.NOON);
-    assertThat(get("/metrics")).contains("name=\"demo\"");
+    assertThat(metrics()).contains("name=\"demo\"");
 
     listener.onRemoved(Clusters.KEY);
 
-    assertThat(get("/metrics")).doesNotContain("name=\"demo\"");
-  }
-
-  @Test
-  void probesReturnTheFailureReason() throws Exception {
-    assertThat(get("/healthz")).isEqualTo("ok\n");
-    assertThat(get("/readyz")).isEqualTo("not yet\n");
-    healthProblem = Optional.of("stalled");
-    assertThat(get("/healthz")).isEqualTo("stalled\n");
+    assertThat(metrics()).doesNotContain("name=\"demo\"");
   }
 
   private ClusterStatus reconcile(
@@ -148,10 +109,9 @@ class MetricsListenerTest {
     return completed.status().orElseThrow();
   }
 
-  private String get(String path) throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + endpoint.port().orElseThrow() + path);
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
-    }
+  private String metrics() throws IOException {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    PrometheusTextFormatWriter.create().write(text, registry.scrape());
+    return text.toString(StandardCharsets.UTF_8);
   }
 }

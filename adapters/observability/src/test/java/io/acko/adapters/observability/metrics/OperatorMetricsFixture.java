@@ -26,7 +26,7 @@ import java.util.TreeMap;
 final class OperatorMetricsFixture {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final MetricsListener listener = new MetricsListener(registry);
-  private final TestCluster world = TestCluster.stable(3);
+  private final TestCluster cluster = TestCluster.stable(3);
 
   OperatorMetricsFixture() {
     ProcessGauges.register(
@@ -54,19 +54,19 @@ final class OperatorMetricsFixture {
         _ -> new Reading.Known<>(List.of(BackupScheduleGaugesTest.schedule("nightly", "demo"))),
         BackupScheduleGaugesTest.DAILY);
     LastBackup backup = new LastBackup("nightly-1", Clusters.NOON, Clusters.NOON, "s3://backups");
-    world.status(world.status().toBuilder().lastBackup(Optional.of(backup)).build());
+    cluster.status(cluster.status().toBuilder().lastBackup(Optional.of(backup)).build());
     initializeCounters();
   }
 
   /** Fails and recovers once, so that every counter exists. */
   private void initializeCounters() {
-    ClusterSpec good = world.spec();
+    ClusterSpec good = cluster.spec();
     JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
-    world.withSpec(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
+    cluster.withSpec(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
     reconcileRun();
-    world.withSpec(good);
+    cluster.withSpec(good);
     for (int i = 0; i < 5; i++) {
-      world.later(Duration.ofSeconds(60));
+      cluster.later(Duration.ofSeconds(60));
       reconcileRun();
     }
   }
@@ -75,18 +75,18 @@ final class OperatorMetricsFixture {
   String next() {
     reconcileRun();
     String text = scrape();
-    world.later(ScrapeRecording.SCRAPE_INTERVAL);
+    cluster.later(ScrapeRecording.SCRAPE_INTERVAL);
     return text;
   }
 
   private void reconcileRun() {
-    ReconcileDecision decision = world.reconcile();
+    ReconcileDecision decision = cluster.reconcile();
     listener.onReconciled(
         new ReconcileReport(
             Clusters.KEY,
             Optional.of(decision),
             List.of(),
-            Optional.of(world.lastResult()),
+            Optional.of(cluster.lastResult()),
             Optional.empty(),
             "",
             Duration.ofMillis(20),

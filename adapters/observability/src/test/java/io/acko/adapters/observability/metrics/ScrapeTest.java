@@ -84,12 +84,14 @@ class ScrapeTest {
   }
 
   @Test
-  void failingProbesReturn503() throws IOException, InterruptedException {
+  void failingProbesReturn503WithTheReason() throws IOException, InterruptedException {
     assertThat(get("/healthz").statusCode()).isEqualTo(200);
+    assertThat(get("/healthz").body()).isEqualTo("ok\n");
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
-    assertThat(get("/readyz").body()).contains("the caches are empty");
+    assertThat(get("/readyz").body()).isEqualTo("the caches are empty\n");
     healthProblem = Optional.of("the queue is stalled");
     assertThat(get("/healthz").statusCode()).isEqualTo(503);
+    assertThat(get("/healthz").body()).isEqualTo("the queue is stalled\n");
     assertThat(get("/elsewhere").statusCode()).isEqualTo(404);
   }
 

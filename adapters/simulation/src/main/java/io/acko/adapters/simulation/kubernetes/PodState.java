@@ -4,6 +4,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The status of a simulated pod.
@@ -73,126 +74,64 @@ public record PodState(
   }
 
   PodState boundTo(String chosen) {
-    return new PodState(
-        chosen,
-        address,
-        running,
-        containersReady,
-        gateOpen,
-        ready,
-        notReadySince,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return with(next -> next.node = chosen);
   }
 
   PodState started(String ip, Instant now) {
-    return new PodState(
-        node,
-        ip,
-        true,
-        false,
-        gateOpen,
-        false,
-        Optional.of(now),
-        "",
-        lastTermination,
-        false,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return with(
+        next -> {
+          next.address = ip;
+          next.running = true;
+          next.containersReady = false;
+          next.ready = false;
+          next.notReadySince = Optional.of(now);
+          next.waitingReason = "";
+          next.nodeUnreachable = false;
+        });
   }
 
   PodState failing(String why, ContainerExit end, Instant now) {
-    return new PodState(
-        node,
-        address,
-        false,
-        false,
-        gateOpen,
-        false,
-        // The kubelet changes the transition time only when the condition changes.
-        notReadySince.or(() -> Optional.of(now)),
-        why,
-        Optional.of(end),
-        false,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return waiting(why, now).with(next -> next.lastTermination = Optional.of(end));
   }
 
   PodState pullFailed(Instant now) {
-    return new PodState(
-        node,
-        address,
-        false,
-        false,
-        gateOpen,
-        false,
-        notReadySince.or(() -> Optional.of(now)),
-        PULL_FAILED,
-        lastTermination,
-        false,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return waiting(PULL_FAILED, now);
+  }
+
+  private PodState waiting(String why, Instant now) {
+    return with(
+        next -> {
+          next.running = false;
+          next.containersReady = false;
+          next.ready = false;
+          // The kubelet changes the transition time only when the condition changes.
+          next.notReadySince = notReadySince.or(() -> Optional.of(now));
+          next.waitingReason = why;
+          next.nodeUnreachable = false;
+        });
   }
 
   PodState probed(boolean succeeds, boolean gated, Instant now) {
     boolean all = running && succeeds && (gateOpen || !gated);
-    Optional<Instant> since =
-        all ? Optional.empty() : Optional.of(notReadySince.filter(_ -> !ready).orElse(now));
-    return new PodState(
-        node,
-        address,
-        running,
-        succeeds,
-        gateOpen,
-        all,
-        since,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return with(
+        next -> {
+          next.containersReady = succeeds;
+          next.ready = all;
+          next.notReadySince =
+              all ? Optional.empty() : Optional.of(notReadySince.filter(_ -> !ready).orElse(now));
+        });
   }
 
   PodState unreadySince(Optional<Instant> since) {
-    return new PodState(
-        node,
-        address,
-        running,
-        containersReady,
-        gateOpen,
-        false,
-        since,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return with(
+        next -> {
+          next.ready = false;
+          next.notReadySince = since;
+        });
   }
 
   PodState initialised(JsonObject files) {
-    return new PodState(
-        node,
-        address,
-        running,
-        containersReady,
-        gateOpen,
-        ready,
-        notReadySince,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        volumesInitialized,
-        files,
-        refillReport);
+    return with(next -> next.configFiles = files);
   }
 
   /** Returns the configuration hash that the init container reported, or an empty string. */
@@ -201,72 +140,60 @@ public record PodState(
   }
 
   PodState withRefillReport(String report) {
-    return new PodState(
-        node,
-        address,
-        running,
-        containersReady,
-        gateOpen,
-        ready,
-        notReadySince,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        volumesInitialized,
-        configFiles,
-        Optional.of(report));
+    return with(next -> next.refillReport = Optional.of(report));
   }
 
   PodState withVolumesPrepared() {
-    return new PodState(
-        node,
-        address,
-        running,
-        containersReady,
-        gateOpen,
-        ready,
-        notReadySince,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        true,
-        configFiles,
-        refillReport);
+    return with(next -> next.volumesInitialized = true);
   }
 
   /** Returns this state with the readiness gate condition set. */
   public PodState gated(boolean open) {
-    return new PodState(
-        node,
-        address,
-        running,
-        containersReady,
-        open,
-        ready,
-        notReadySince,
-        waitingReason,
-        lastTermination,
-        nodeUnreachable,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return with(next -> next.gateOpen = open);
   }
 
   /** Returns the state after the Kubernetes node became unreachable. */
   PodState unreachable(Instant now) {
-    return new PodState(
-        node,
-        address,
-        running,
-        containersReady,
-        gateOpen,
-        false,
-        Optional.of(now),
-        waitingReason,
-        lastTermination,
-        true,
-        volumesInitialized,
-        configFiles,
-        refillReport);
+    return unreadySince(Optional.of(now)).with(next -> next.nodeUnreachable = true);
+  }
+
+  private PodState with(Consumer<Builder> change) {
+    Builder next = new Builder();
+    change.accept(next);
+    return next.build();
+  }
+
+  /** A mutable copy of this state. */
+  private final class Builder {
+    String node = node();
+    String address = address();
+    boolean running = running();
+    boolean containersReady = containersReady();
+    boolean gateOpen = gateOpen();
+    boolean ready = ready();
+    Optional<Instant> notReadySince = notReadySince();
+    String waitingReason = waitingReason();
+    Optional<ContainerExit> lastTermination = lastTermination();
+    boolean nodeUnreachable = nodeUnreachable();
+    boolean volumesInitialized = volumesInitialized();
+    JsonObject configFiles = configFiles();
+    Optional<String> refillReport = refillReport();
+
+    PodState build() {
+      return new PodState(
+          node,
+          address,
+          running,
+          containersReady,
+          gateOpen,
+          ready,
+          notReadySince,
+          waitingReason,
+          lastTermination,
+          nodeUnreachable,
+          volumesInitialized,
+          configFiles,
+          refillReport);
+    }
   }
 }

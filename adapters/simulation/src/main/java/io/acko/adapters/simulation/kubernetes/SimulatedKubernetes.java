@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -121,6 +122,16 @@ public final class SimulatedKubernetes {
   /** Returns since when the control plane has considered a Kubernetes node unreachable. */
   public Optional<Instant> unreachableSince(String node) {
     return scheduler.unreachableSince(node);
+  }
+
+  /** Returns the health that the Node object of a Kubernetes node would report. */
+  public KubernetesNodeHealth health(String node) {
+    Optional<Instant> since = unreachableSince(node);
+    var state =
+        since.isPresent()
+            ? KubernetesNodeHealth.State.UNREACHABLE
+            : KubernetesNodeHealth.State.READY;
+    return new KubernetesNodeHealth(node, state, since, /* outOfService= */ false);
   }
 
   /** Replaces the eight default Kubernetes nodes. */

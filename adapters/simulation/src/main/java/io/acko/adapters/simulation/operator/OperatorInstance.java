@@ -104,13 +104,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   @Override
   public void onReconciled(ReconcileReport report) {
     if (!report.earlyEndReason().isEmpty()) {
-      engine.addTrace("operator", "remark", report.earlyEndReason());
+      engine.addTrace("operator", "ended early", report.earlyEndReason());
     }
   }
 
   @Override
   public void onRemoved(ClusterKey key) {
-    engine.addTrace("operator", "forgot", key.toString());
+    engine.addTrace("operator", "cluster removed", key.toString());
   }
 
   private void proceed(ClusterKey key, ReconcileRun reconcileRun) {

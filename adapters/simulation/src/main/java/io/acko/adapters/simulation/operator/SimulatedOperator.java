@@ -101,7 +101,7 @@ public final class SimulatedOperator {
   /** Kills the process without starting a new one. */
   public void stop() {
     if (instance.isPresent()) {
-      engine.addTrace("operator", "died", "");
+      engine.addTrace("operator", "crashed", "");
       instance.get().end();
       instance = Optional.empty();
       listeners.forEach(OperatorListener::onCrash);
@@ -160,7 +160,7 @@ public final class SimulatedOperator {
     instance.ifPresent(
         old -> {
           old.pauseFor(pause);
-          engine.after(lease, () -> overtake(old));
+          engine.after(lease, () -> replace(old));
           pausedLeaders++;
           engine.after(pause, () -> wake(old));
         });
@@ -181,9 +181,9 @@ public final class SimulatedOperator {
     return instance.map(OperatorInstance::pendingRequests).orElse(List.of());
   }
 
-  private void overtake(OperatorInstance old) {
+  private void replace(OperatorInstance old) {
     if (instance.equals(Optional.of(old))) {
-      engine.addTrace("operator", "overtaken", "");
+      engine.addTrace("operator", "replaced", "");
       old.markReplaced();
       instance = Optional.empty();
       listeners.forEach(OperatorListener::onCrash);

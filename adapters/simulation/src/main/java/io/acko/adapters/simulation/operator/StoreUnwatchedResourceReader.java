@@ -15,7 +15,6 @@ import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +37,9 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
     Map<Uid, List<ObservedEvent>> events = new TreeMap<>(Comparator.comparing(Uid::text));
     query.eventsOf().forEach(object -> events.put(object, events(object)));
     TreeMap<String, Reading<KubernetesNodeHealth>> health = new TreeMap<>();
-    query.healthOf().forEach(node -> health.put(node, new Reading.Known<>(health(node))));
+    query
+        .healthOf()
+        .forEach(node -> health.put(node, new Reading.Known<>(kubernetes.health(node))));
     return new UnwatchedResources(
         objects,
         query.listNodes()
@@ -52,17 +53,6 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
             : new Reading.Unknown<>("not requested"),
         health,
         Collections.emptySortedMap());
-  }
-
-  private KubernetesNodeHealth health(String node) {
-    Optional<Instant> since = kubernetes.unreachableSince(node);
-    return new KubernetesNodeHealth(
-        node,
-        since.isPresent()
-            ? KubernetesNodeHealth.State.UNREACHABLE
-            : KubernetesNodeHealth.State.READY,
-        since,
-        /* outOfService= */ false);
   }
 
   private List<ObservedEvent> events(Uid object) {

@@ -52,7 +52,7 @@ final class ActionRunner {
   private void execute(ScheduledAction scheduled) {
     scheduled.markStarted();
     ScenarioAction action = ScenarioAction.valueOf(scheduled.name());
-    engine.addTrace("actions", "act", action.name());
+    engine.addTrace("actions", "runs", action.name());
     turns++;
     switch (action) {
       case GROW,

@@ -43,7 +43,7 @@ final class ChangeAndRevert {
   }
 
   private void applyAndAwait(JsonObject spec) {
-    env.engine().addTrace("user", "wants", "a different spec");
+    env.engine().addTrace("user", "requests", "a different spec");
     env.kubernetes()
         .store()
         .edit(

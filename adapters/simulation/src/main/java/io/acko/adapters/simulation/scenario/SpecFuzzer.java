@@ -112,7 +112,7 @@ final class SpecFuzzer implements PodBehavior {
     if (over) {
       return;
     }
-    engine.addTrace("fuzzer", "turn", scheduled.name());
+    engine.addTrace("fuzzer", "runs", scheduled.name());
     switch (scheduled) {
       case EDIT -> edit();
       case EDITS_IN_A_ROW -> inARow(1 + random.nextInt(MOST_IN_A_ROW));

@@ -67,7 +67,7 @@ class SafetyBugsTest {
   }
 
   @ParameterizedTest(name = "{0} is found by {2}")
-  @MethodSource("seeds")
+  @MethodSource("bugs")
   void isDetected(String name, LongFunction<Scenario> scenario, String oracle) {
     Set<String> found = new TreeSet<>();
     int seed = 0;

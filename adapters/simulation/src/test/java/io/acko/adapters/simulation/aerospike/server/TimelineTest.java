@@ -65,7 +65,7 @@ class TimelineTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aLostMemberIsSeenAfterTwoSecondsAndItsPartitionsMoveInTwoMore(long seed) {
+  void detectionAndMigrationTakeTwoSecondsEach(long seed) {
     Watch watch = new Watch(seed, "A1", "A2", "A3");
     String key = watch.of("A2").key();
     watch.lab.stop("A1");
