@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -79,15 +80,17 @@ class SchemaFieldListTest {
     assertThat(known).containsAll(FieldEffects.rows());
   }
 
-  /** Run with {@code -Dpages.write=true} to regenerate the page. */
+  /** Run with {@code -Dpages.write=true} to regenerate the pages. */
   @Test
   void fieldReferenceIsUpToDate() throws IOException {
-    Path page = Path.of("../../bootstrap/docs/reference/fields.md");
-    if (Boolean.getBoolean("pages.write")) {
-      Files.writeString(page, FieldReferenceWriter.text());
+    for (Map.Entry<String, String> page : FieldReferenceWriter.pages().entrySet()) {
+      Path file = Path.of("../../bootstrap/docs/reference", page.getKey());
+      if (Boolean.getBoolean("pages.write")) {
+        Files.writeString(file, page.getValue());
+      }
+      assertThat(Files.readString(file))
+          .as("%s is out of date; regenerate it with -Dpages.write=true", page.getKey())
+          .isEqualTo(page.getValue());
     }
-    assertThat(Files.readString(page))
-        .as("fields.md is out of date; regenerate it with -Dpages.write=true")
-        .isEqualTo(FieldReferenceWriter.text());
   }
 }

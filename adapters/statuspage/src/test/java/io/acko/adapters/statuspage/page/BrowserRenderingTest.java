@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.scenario.demo.DemoScenario;
 import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
 import io.acko.adapters.statuspage.http.PageSource;
 import io.acko.adapters.statuspage.http.StatusPageServer;
+import io.acko.adapters.testkit.browser.Browser;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the HTML pages in a real browser. {@code -Dpictures=DIRECTORY} saves screenshots. */
@@ -118,6 +120,27 @@ class BrowserRenderingTest {
     }
   }
 
+  @Test
+  @EnabledIfSystemProperty(
+      named = "screenshots",
+      matches = ".+",
+      disabledReason = "run by bootstrap/site/screenshots")
+  void takesScreenshotsForDocumentation() throws Exception {
+    Path images = Files.createDirectories(Path.of(System.getProperty("screenshots")));
+    Path report = folder.resolve("report.html");
+    Files.writeString(report, SimulationReport.render(new DemoScenario(1).run()));
+    browser.emulate(1100, false);
+
+    screenshot(page, images.resolve("status-page.png"));
+    screenshot(report.toUri(), images.resolve("simulation-report.png"));
+  }
+
+  private static void screenshot(URI where, Path file) throws Exception {
+    browser.visit(where);
+    browser.run("document.documentElement.style.scrollbarWidth = 'none'");
+    browser.screenshot(file, false);
+  }
+
   private static void isReadable(String name, URI where, int... widths) throws Exception {
     for (int width : widths) {
       for (boolean dark : new boolean[] {false, true}) {
@@ -138,7 +161,7 @@ class BrowserRenderingTest {
   private static void keep(String look) throws IOException, InterruptedException {
     String pictures = System.getProperty("pictures", "");
     if (!pictures.isEmpty()) {
-      browser.screenshot(Files.createDirectories(Path.of(pictures)).resolve(look + ".png"));
+      browser.screenshot(Files.createDirectories(Path.of(pictures)).resolve(look + ".png"), true);
     }
   }
 

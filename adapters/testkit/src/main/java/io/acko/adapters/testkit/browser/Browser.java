@@ -1,4 +1,4 @@
-package io.acko.adapters.statuspage.page;
+package io.acko.adapters.testkit.browser;
 
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.PrettyJson;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Drives Chromium through WebDriver. If it is missing, tests are skipped unless the build requires
  * it.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final List<String> QUIET =
@@ -51,7 +51,8 @@ final class Browser implements AutoCloseable {
     base = "http://127.0.0.1:" + port;
   }
 
-  static Browser open() throws IOException, InterruptedException {
+  /** Starts a headless browser with an empty profile. */
+  public static Browser open() throws IOException, InterruptedException {
     RequiredPrograms.need("the browser tests ARE SKIPPED", "chromium", "chromedriver");
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
@@ -99,7 +100,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Emulates a screen width and a color scheme. */
-  void emulate(int width, boolean dark) throws IOException, InterruptedException {
+  public void emulate(int width, boolean dark) throws IOException, InterruptedException {
     command(
         "Emulation.setDeviceMetricsOverride",
         JsonObject.build()
@@ -118,12 +119,13 @@ final class Browser implements AutoCloseable {
         JsonObject.build().put("features", JsonArray.of(List.of(scheme))).build());
   }
 
-  void visit(URI page) throws IOException, InterruptedException {
+  /** Opens a page and waits until it has loaded. */
+  public void visit(URI page) throws IOException, InterruptedException {
     send(session + "/url", JsonObject.build().put("url", page.toString()).build());
   }
 
   /** Runs a script in the page and returns its result as text. */
-  String run(String script) throws IOException, InterruptedException {
+  public String run(String script) throws IOException, InterruptedException {
     return send(
             session + "/execute/sync",
             JsonObject.build().put("script", script).put("args", JsonArray.of(List.of())).build())
@@ -134,7 +136,7 @@ final class Browser implements AutoCloseable {
   /**
    * Returns the console errors since the last call, including content security policy violations.
    */
-  List<String> consoleErrors() throws IOException, InterruptedException {
+  public List<String> consoleErrors() throws IOException, InterruptedException {
     return send(session + "/se/log", JsonObject.build().put("type", "browser").build())
         .asList()
         .maps()
@@ -143,12 +145,17 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  /** Saves a screenshot. */
-  void screenshot(Path file) throws IOException, InterruptedException {
+  /** Types text into the element that has the focus. */
+  public void type(String text) throws IOException, InterruptedException {
+    command("Input.insertText", JsonObject.build().put("text", text).build());
+  }
+
+  /** Saves a screenshot of the whole page, or only of what fits the screen. */
+  public void screenshot(Path file, boolean wholePage) throws IOException, InterruptedException {
     JsonValue shot =
         command(
             "Page.captureScreenshot",
-            JsonObject.build().put("captureBeyondViewport", true).build());
+            JsonObject.build().put("captureBeyondViewport", wholePage).build());
     Files.write(file, Base64.getDecoder().decode(shot.asMap().text("data").orElseThrow()));
   }
 

@@ -1,0 +1,2 @@
+/** Drives a real browser in tests of HTML pages. */
+package io.acko.adapters.testkit.browser;

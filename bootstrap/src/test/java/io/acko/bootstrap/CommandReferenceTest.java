@@ -1,0 +1,42 @@
+package io.acko.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+
+/** Generates the command reference from the help of every command. */
+class CommandReferenceTest {
+  private static final Path PAGE = Path.of("docs/reference/commands.md");
+
+  @Test
+  void commandReferenceIsUpToDate() throws IOException {
+    CommandLine acko = Main.commandLine().setUsageHelpAutoWidth(false).setUsageHelpWidth(100);
+    StringBuilder page =
+        new StringBuilder(
+            """
+            # Commands
+
+            Generated from `acko COMMAND --help`. See [Command line](../guide/cli.md) for installation and an introduction.
+            """);
+    page.append(help(acko));
+    new TreeMap<>(acko.getSubcommands())
+        .forEach((name, command) -> page.append("\n## acko " + name + "\n" + help(command)));
+
+    if (Boolean.getBoolean("pages.write")) {
+      Files.writeString(PAGE, page);
+    }
+    assertThat(Files.readString(PAGE))
+        .as("%s is out of date; regenerate it with -Dpages.write=true", PAGE)
+        .isEqualTo(page.toString());
+  }
+
+  private static String help(CommandLine command) {
+    return "\n```text\n" + command.getUsageMessage(Ansi.OFF) + "```\n";
+  }
+}
