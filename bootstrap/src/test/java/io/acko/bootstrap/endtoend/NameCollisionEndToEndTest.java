@@ -35,7 +35,7 @@ class NameCollisionEndToEndTest {
         ScratchNamespace other = ScratchNamespace.create(rig.client, "acko-other")) {
       String here = rig.namespace.name();
       rig.stopOperator();
-      rig.startOperatorAlsoFor(other);
+      rig.startOperatorAlsoFor(other.name());
       apply(rig, here, DEMO, 15_000);
       apply(rig, here, BEGINS_ALIKE, 15_000);
       apply(rig, here, ENDS_ALIKE, 15_000);

@@ -186,8 +186,8 @@ final class OperatorFixture implements AutoCloseable {
   }
 
   /** Starts the operator for the test namespace and one more. */
-  void startOperatorAlsoFor(ScratchNamespace other) {
-    startOperator(role.kubeconfig(), namespace.name() + "," + other.name());
+  void startOperatorAlsoFor(String other) {
+    startOperator(role.kubeconfig(), namespace.name() + "," + other);
   }
 
   private void startOperator(Path kubeconfig, String namespaces) {
