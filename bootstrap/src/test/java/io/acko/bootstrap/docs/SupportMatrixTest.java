@@ -1,0 +1,98 @@
+package io.acko.bootstrap.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.FrozenRelease;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.MonitoringSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Compares the support matrix with the workflow, the chart and the code. */
+class SupportMatrixTest {
+  private final String page = DocPages.read(Path.of("docs/reference/support.md"));
+
+  /** Ordered from the oldest to the newest versions. */
+  private final List<JsonObject> jobs;
+
+  SupportMatrixTest() throws InvalidYamlException {
+    JsonObject job = yaml("../.github/workflows/ci.yaml").map("jobs").map("e2e");
+    jobs = job.map("strategy").map("matrix").list("include").maps();
+  }
+
+  @Test
+  void listsEveryJobOfTheWorkflow() {
+    assertThat(page.lines().filter(line -> line.matches("\\| \\d.*")))
+        .containsExactlyElementsOf(
+            jobs.stream()
+                .map(job -> "| %s | `%s` |".formatted(kubernetes(job), server(job)))
+                .toList());
+  }
+
+  @Test
+  void workflowAndChartAgreeWithTheKubernetesRange() throws InvalidYamlException {
+    String oldest = kubernetes(jobs.getFirst());
+
+    assertThat(page)
+        .contains("| Kubernetes | %s to %s |".formatted(oldest, kubernetes(jobs.getLast())));
+    assertThat(yaml("chart/Chart.yaml").text("kubeVersion")).contains(">=" + oldest + ".0-0");
+  }
+
+  @Test
+  void workflowAndParameterTablesAgreeWithTheServerRange() {
+    List<String> tables = ParameterTable.versions().stream().map(SupportMatrixTest::minor).toList();
+
+    assertThat(page)
+        .contains(
+            "| Aerospike Community Edition | %s to %s |"
+                .formatted(tables.getFirst(), tables.getLast()));
+    assertThat(jobs.stream().map(job -> minor(ServerVersion.ofImage(server(job)))))
+        .contains(tables.getFirst(), tables.getLast());
+  }
+
+  @Test
+  void namesTheDefaultImages() {
+    assertThat(page)
+        .contains(
+            "`" + MonitoringSettings.IMAGE + "`",
+            "`" + BackupJobSettings.DEFAULT_ABSCTL_IMAGE + "`",
+            "`" + BackupJobSettings.DEFAULT_RCLONE_IMAGE + "`");
+  }
+
+  @Test
+  void upgradeTestsCoverEveryRelease() {
+    List<String> released =
+        Pattern.compile("(?m)^## \\[?(\\d+\\.\\d+\\.\\d+)(?![\\w.-])")
+            .matcher(DocPages.read(Path.of("../.github/CHANGELOG.md")))
+            .results()
+            .map(heading -> heading.group(1))
+            .toList();
+
+    assertThat(FrozenRelease.all().stream().map(FrozenRelease::version))
+        .as("frozen releases; see docs/development/testing.md#upgrade-tests")
+        .containsExactlyElementsOf(released);
+  }
+
+  private static String kubernetes(JsonObject job) {
+    return job.text("kubernetes").orElseThrow();
+  }
+
+  private static String server(JsonObject job) {
+    return job.text("server").orElseThrow();
+  }
+
+  private static String minor(ServerVersion version) {
+    return version.major() + "." + version.minor();
+  }
+
+  private static JsonObject yaml(String file) throws InvalidYamlException {
+    return YamlCodec.read(file, DocPages.read(Path.of(file))).getFirst().object();
+  }
+}
