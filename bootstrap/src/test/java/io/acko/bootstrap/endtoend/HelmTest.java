@@ -46,7 +46,7 @@ class HelmTest {
     Assumptions.assumeTrue(shared.kubectl().isPresent());
     try (ControlPlane own = shared.another();
         KubernetesClient client = own.newClient()) {
-      Shell shell = new Shell(own, folder, "");
+      ClusterShell shell = new ClusterShell(own, folder, "");
       assertThat(shell.runScript(INSTALL))
           .contains("kubectl rollout status deployment/" + NAME + " ");
       assertThat(shell.runScript("kubectl get deploy -n acko-system")).contains(NAME + " ");
@@ -77,7 +77,7 @@ class HelmTest {
   }
 
   /** Changes every webhook while no operator is running that could restore the caBundle. */
-  private void upgrade(Shell shell) throws IOException, InterruptedException {
+  private void upgrade(ClusterShell shell) throws IOException, InterruptedException {
     shell.runScript(
         "helm upgrade acko ./chart -n acko-system --reset-then-reuse-values --set 'namespaces={default}'");
     assertThat(shell.runScript("kubectl get validatingwebhookconfigurations -o yaml"))

@@ -36,7 +36,7 @@ class ManualInstallTest {
     Assumptions.assumeTrue(shared.kubectl().isPresent());
     try (ControlPlane own = shared.another();
         KubernetesClient client = own.newClient()) {
-      Shell shell = new Shell(own, bin, "");
+      ClusterShell shell = new ClusterShell(own, bin, "");
       client.resource(MonitoringEndToEndTest.definition("PrometheusRule")).create();
       shell.runScript("kubectl apply --server-side -f chart/files/crds");
       var definitions = client.apiextensions().v1().customResourceDefinitions();
@@ -79,7 +79,7 @@ class ManualInstallTest {
     return Files.writeString(bin.resolve(command[0] + ".yaml"), Wiring.run(command));
   }
 
-  private static void reconcileSample(Shell shell, KubernetesClient client)
+  private static void reconcileSample(ClusterShell shell, KubernetesClient client)
       throws IOException, InterruptedException {
     shell.runUntil(
         RUN + " --kubeconfig \"$KUBECONFIG\" --lease-namespace default",
@@ -92,7 +92,7 @@ class ManualInstallTest {
         .contains(DataLossOverride.ANNOTATION + ": test");
   }
 
-  private static void runWithItsWebhook(Shell shell, KubernetesClient client)
+  private static void runWithItsWebhook(ClusterShell shell, KubernetesClient client)
       throws IOException, InterruptedException {
     int port = WebhookFixture.freePort();
     shell.runUntil(
@@ -105,7 +105,7 @@ class ManualInstallTest {
   }
 
   /** Waits until a dry-run patch of the sample prints this text. */
-  private static void awaitEdit(Shell shell, String answer) {
+  private static void awaitEdit(ClusterShell shell, String answer) {
     String edit = "kubectl patch asc memory-3 --dry-run=server --type=merge -p 'spec: {size: 4}'";
     String check = "[[ $(%s 2>&1) == *'%s'* ]]".formatted(edit, answer);
     await().atMost(OperatorFixture.TIMEOUT).untilAsserted(() -> shell.runScript(check));

@@ -28,7 +28,8 @@ class QuickStartTest {
   void everyCommandSucceeds(ControlPlane controlPlane) throws IOException, InterruptedException {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
-      Shell shell = new Shell(controlPlane, bin, "--namespace=" + rig.namespace.name());
+      ClusterShell shell =
+          new ClusterShell(controlPlane, bin, "--namespace=" + rig.namespace.name());
       assertThat(DocPages.quickStart().getFirst()).startsWith("helm install");
       Files.writeString(bin.resolve("memory-3.yaml"), DocPages.quickStartCluster());
       // The fixture's operator stands in for the release. HelmTest covers helm install.

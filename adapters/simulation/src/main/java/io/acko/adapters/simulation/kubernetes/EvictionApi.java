@@ -76,7 +76,7 @@ public final class EvictionApi {
                         .sibling(Kinds.STATEFUL_SET, pod.key().name().replaceFirst("-[0-9]+$", "")))
             .distinct()
             .flatMap(set -> store.get(set).stream())
-            .mapToLong(set -> set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0))
+            .mapToLong(StoredObject::replicas)
             .sum();
     return Math.max(replicas, pods.size());
   }

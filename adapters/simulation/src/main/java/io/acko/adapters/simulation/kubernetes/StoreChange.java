@@ -22,6 +22,11 @@ public record StoreChange(Kind kind, StoreWriter by, StoredObject before, Stored
     return after.key().kind().equals(kindOfObject);
   }
 
+  /** Returns whether the object is terminating or deleted after this change. */
+  public boolean isRemoved() {
+    return after.terminating() || kind == Kind.DELETED;
+  }
+
   /** Returns whether the object is a pod other than a preflight pod. */
   public boolean isOfDatabasePod() {
     return isOf(Kinds.POD) && !after.isPreflightPod();

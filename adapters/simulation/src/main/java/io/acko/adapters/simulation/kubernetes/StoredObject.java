@@ -172,6 +172,11 @@ public final class StoredObject {
     return written.map("spec");
   }
 
+  /** Returns {@code spec.replicas} of a StatefulSet, or 0 if it is not set. */
+  public int replicas() {
+    return spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
+  }
+
   public Optional<String> label(String name) {
     return metadata().text("labels", name);
   }

@@ -10,7 +10,6 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterKey;
@@ -69,13 +68,12 @@ public final class AvailabilityOracle implements Oracle {
       return;
     }
     if (change.isOfDatabasePod()) {
-      boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-      if (goes && !change.before().terminating() && change.before().pod().ready()) {
+      if (change.isRemoved() && !change.before().terminating() && change.before().pod().ready()) {
         disrupted(change.before());
       }
     } else if (change.isOf(Kinds.STATEFUL_SET)) {
-      int before = replicas(change.before());
-      if (replicas(change.after()) < before) {
+      int before = change.before().replicas();
+      if (change.after().replicas() < before) {
         store
             .get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
             .filter(pod -> pod.pod().ready())
@@ -132,9 +130,9 @@ public final class AvailabilityOracle implements Oracle {
                         .equals(set.key().name()))
             .map(spec.rackSizes()::get)
             .sum();
-    int ignorable = spec.rackConfig().maxIgnorablePods().of(replicas(set));
+    int ignorable = spec.rackConfig().maxIgnorablePods().of(set.replicas());
     List<String> excluded = new ArrayList<>();
-    for (int i = 0; i < replicas(set); i++) {
+    for (int i = 0; i < set.replicas(); i++) {
       String pod = set.key().name() + "-" + i;
       boolean started =
           cluster.pod(pod).filter(one -> one.server() != ServerContainerState.ABSENT).isPresent();
@@ -148,7 +146,7 @@ public final class AvailabilityOracle implements Oracle {
   private Map<String, Node> snapshot() {
     Map<String, Node> nodes = new TreeMap<>();
     for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
-      for (int i = 0; i < replicas(set); i++) {
+      for (int i = 0; i < set.replicas(); i++) {
         ObjectKey pod = set.key().sibling(Kinds.POD, set.key().name() + "-" + i);
         nodes.put(
             pod.toString(), new Node(podProblem(pod), aerospike.server(pod).map(Membership::of)));
@@ -203,10 +201,6 @@ public final class AvailabilityOracle implements Oracle {
         && store.list(Kinds.STATEFUL_SET).stream()
             .filter(set -> pod.owner().equals(Optional.of(set.uid())))
             .anyMatch(set -> !set.body().text("status", "updateRevision").equals(revision));
-  }
-
-  private static int replicas(StoredObject set) {
-    return set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
   }
 
   private record Node(Optional<String> podProblem, Optional<Membership> standing) {

@@ -9,7 +9,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.CurrentDisruption;
@@ -101,8 +100,7 @@ public final class ConfirmationOracle implements Oracle {
       recorded(change.after().clusterStatus().operatorState());
     } else if (change.by() == StoreWriter.OPERATOR && change.kind() != StoreChange.Kind.ADDED) {
       if (change.isOfDatabasePod()) {
-        boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-        if (goes && !change.before().terminating()) {
+        if (change.isRemoved() && !change.before().terminating()) {
           disrupted(change.after());
         }
       } else if (change.isOf(Kinds.STATEFUL_SET)) {
@@ -133,8 +131,8 @@ public final class ConfirmationOracle implements Oracle {
   }
 
   private Optional<StoredObject> leaving(StoreChange change) {
-    int before = replicas(change.before());
-    return replicas(change.after()) < before
+    int before = change.before().replicas();
+    return change.after().replicas() < before
         ? store.get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
         : Optional.empty();
   }
@@ -161,9 +159,5 @@ public final class ConfirmationOracle implements Oracle {
             one ->
                 !observedAt.isBefore(one.since().plus(MIN_INTERVAL))
                     || one.clockChanges() != clock.changeCount());
-  }
-
-  private static int replicas(StoredObject set) {
-    return set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
   }
 }

@@ -3,8 +3,6 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.LifecycleSettings;
 
 /**
@@ -29,12 +27,8 @@ final class HibernationTracker {
         && !requested
         && change.isOf(Kinds.STATEFUL_SET)
         && change.by() == StoreWriter.OPERATOR) {
-      int before = change.kind() == StoreChange.Kind.ADDED ? 0 : replicas(change.before());
-      isAllowed = replicas(change.after()) <= before;
+      int before = change.kind() == StoreChange.Kind.ADDED ? 0 : change.before().replicas();
+      isAllowed = change.after().replicas() <= before;
     }
-  }
-
-  private static int replicas(StoredObject set) {
-    return set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
   }
 }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks that every acknowledged record has a replica on a different running node whenever the
@@ -71,14 +70,13 @@ public final class LastReplicaOracle implements Oracle {
       return;
     }
     if (change.isOfDatabasePod()) {
-      boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
       boolean comesBack = concurrentFailures && !change.before().pvcNames().isEmpty();
-      if (goes && !change.before().terminating() && !comesBack) {
+      if (change.isRemoved() && !change.before().terminating() && !comesBack) {
         disrupted(change.key());
       }
     } else if (change.isOf(Kinds.STATEFUL_SET)) {
-      int before = replicas(change.before());
-      int after = replicas(change.after());
+      int before = change.before().replicas();
+      int after = change.after().replicas();
       if (after < before) {
         disrupted(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)));
       }
@@ -162,13 +160,5 @@ public final class LastReplicaOracle implements Oracle {
 
   private static Read found(StoredRecord record) {
     return new Read.Found(record.value(), record.generation());
-  }
-
-  private static int replicas(StoredObject set) {
-    return Stream.of(set)
-        .flatMap(one -> one.spec().get("replicas").stream())
-        .flatMap(value -> value.asInteger().stream())
-        .findFirst()
-        .orElse(0);
   }
 }

@@ -128,8 +128,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
         && !change.before().pod().nodeUnreachable()) {
       refilling.keySet().retainAll(Set.of(change.key().name()));
     }
-    boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-    if (change.isOfDatabasePod() && goes && !change.before().terminating()) {
+    if (change.isOfDatabasePod() && change.isRemoved() && !change.before().terminating()) {
       stopping(change.before(), change.by());
     }
   }

@@ -9,7 +9,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.failure.ReadResult;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
@@ -129,7 +128,7 @@ public final class WriteBudgetOracle implements Oracle {
                     .anyMatch(
                         one -> set.owner().equals(Optional.of(one.uid())) && !one.terminating()))
         .flatMap(
-            set -> IntStream.range(0, replicas(set)).mapToObj(i -> set.key().name() + "-" + i));
+            set -> IntStream.range(0, set.replicas()).mapToObj(i -> set.key().name() + "-" + i));
   }
 
   private static boolean wants(ClusterResource cluster, ObjectKey key) {
@@ -144,9 +143,5 @@ public final class WriteBudgetOracle implements Oracle {
   /** Returns how often each object was created and deleted. */
   public SortedMap<String, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
-  }
-
-  private static int replicas(StoredObject set) {
-    return set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0);
   }
 }

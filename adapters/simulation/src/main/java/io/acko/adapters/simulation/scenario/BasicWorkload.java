@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * A fixed sequence: create, scale up with a rolling restart, scale down, invalid spec,
@@ -38,13 +37,6 @@ final class BasicWorkload {
   }
 
   private static void until(SimulationEnvironment env, ClusterPhase phase) {
-    env.engine()
-        .runUntil(
-            () ->
-                env.user()
-                    .cluster()
-                    .flatMap(cluster -> cluster.clusterStatus().phase())
-                    .equals(Optional.of(phase)),
-            TIMEOUT);
+    env.engine().runUntil(() -> env.user().isInPhase(phase), TIMEOUT);
   }
 }

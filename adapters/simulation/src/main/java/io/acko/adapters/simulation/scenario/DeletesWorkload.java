@@ -111,13 +111,7 @@ final class DeletesWorkload {
     }
     env.operator().start();
     env.user().applySpec();
-    engine.runUntil(
-        () ->
-            env.user()
-                .cluster()
-                .flatMap(cluster -> cluster.clusterStatus().phase())
-                .equals(Optional.of(ClusterPhase.COMPLETED)),
-        CREATION);
+    engine.runUntil(() -> env.user().isInPhase(ClusterPhase.COMPLETED), CREATION);
     if (onePod) {
       return Change.REFILL_ONE_POD;
     }

@@ -12,7 +12,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -140,10 +139,7 @@ final class DurabilityWorkload {
   }
 
   private boolean isCompleted() {
-    return env.user()
-        .cluster()
-        .flatMap(cluster -> cluster.clusterStatus().phase())
-        .equals(Optional.of(ClusterPhase.COMPLETED));
+    return env.user().isInPhase(ClusterPhase.COMPLETED);
   }
 
   record BadImageCrashes() implements PodBehavior {

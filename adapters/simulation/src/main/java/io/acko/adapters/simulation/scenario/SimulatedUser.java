@@ -15,6 +15,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.ClusterPhase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -137,6 +138,11 @@ public final class SimulatedUser {
 
   public Optional<StoredObject> cluster() {
     return store.get(ObjectKey.of(key));
+  }
+
+  /** Returns whether the cluster exists and its status has the phase. */
+  boolean isInPhase(ClusterPhase phase) {
+    return cluster().flatMap(one -> one.clusterStatus().phase()).equals(Optional.of(phase));
   }
 
   public void delete(String kind, String name) {

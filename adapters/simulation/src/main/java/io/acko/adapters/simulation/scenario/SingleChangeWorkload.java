@@ -5,7 +5,6 @@ import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Applies one change to a cluster under client writes. */
@@ -68,9 +67,6 @@ final class SingleChangeWorkload {
   }
 
   private static boolean isCompleted(SimulationEnvironment env) {
-    return env.user()
-        .cluster()
-        .flatMap(cluster -> cluster.clusterStatus().phase())
-        .equals(Optional.of(ClusterPhase.COMPLETED));
+    return env.user().isInPhase(ClusterPhase.COMPLETED);
   }
 }

@@ -4,7 +4,6 @@ import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +22,7 @@ public record TrueClusterHealth(SimulationEnvironment env) {
 
   private int desiredPods() {
     return env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
-        .mapToInt(set -> set.spec().get("replicas").flatMap(JsonValue::asInteger).orElse(0))
+        .mapToInt(StoredObject::replicas)
         .sum();
   }
 

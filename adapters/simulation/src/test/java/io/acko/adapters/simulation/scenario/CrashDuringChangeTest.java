@@ -191,8 +191,7 @@ class CrashDuringChangeTest {
       if (change.isOf(Kinds.CLUSTER)
           && change.by() == StoreWriter.USER
           && change.kind() != StoreChange.Kind.ADDED) {
-        boolean goes = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-        Stream.of(begun, calls, requests).forEach(one -> one.mark(goes));
+        Stream.of(begun, calls, requests).forEach(one -> one.mark(change.isRemoved()));
       }
     }
 

@@ -3,10 +3,7 @@ package io.acko.adapters.statuspage.page;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.acko.adapters.ui.text.HtmlText;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -14,8 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * Renders an {@link Overview} as one self-contained HTML page that is readable without JavaScript.
@@ -23,22 +18,18 @@ import java.util.regex.Pattern;
  */
 public final class OverviewPage {
   /** The inline style sheet. The content security policy allows it by its hash. */
-  public static final String STYLE = resource("overview.css");
+  public static final String STYLE = HtmlText.resource(OverviewPage.class, "overview.css");
 
   /** The inline script that refreshes the page. The policy allows it by its hash. */
-  public static final String SCRIPT = resource("live.js");
-
-  /** Characters that are invalid in HTML and XML even when escaped. */
-  private static final Pattern INVALID =
-      Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
+  public static final String SCRIPT = HtmlText.resource(OverviewPage.class, "live.js");
 
   private static final Template TEMPLATE =
       Mustache.compiler()
           .strictSections(true)
           .emptyStringIsFalse(true)
           .zeroIsFalse(true)
-          .withEscaper(text -> Escapers.HTML.escape(INVALID.matcher(text).replaceAll("\uFFFD")))
-          .compile(resource("overview.mustache"));
+          .withEscaper(text -> Escapers.HTML.escape(HtmlText.replaceInvalidCharacters(text)))
+          .compile(HtmlText.resource(OverviewPage.class, "overview.mustache"));
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -75,13 +66,5 @@ public final class OverviewPage {
             })
         .filter(group -> group.count() > 0)
         .toList();
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = OverviewPage.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

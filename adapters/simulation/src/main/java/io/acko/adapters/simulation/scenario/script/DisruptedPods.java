@@ -13,10 +13,9 @@ final class DisruptedPods implements StoreChange.Listener {
     if (!change.isOfDatabasePod()) {
       return;
     }
-    boolean gone = change.after().terminating() || change.kind() == StoreChange.Kind.DELETED;
-    if (gone && change.by() == StoreWriter.OPERATOR) {
+    if (change.isRemoved() && change.by() == StoreWriter.OPERATOR) {
       away.add(change.key().name());
-    } else if (!gone && change.after().pod().ready()) {
+    } else if (!change.isRemoved() && change.after().pod().ready()) {
       away.remove(change.key().name());
     }
   }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
 
 /** A shell in which {@code kubectl} and {@code acko} use the test control plane. */
-final class Shell {
+final class ClusterShell {
   private static final long TIMEOUT_SECONDS = 300;
 
   private final Path bin;
@@ -22,7 +22,7 @@ final class Shell {
   /**
    * @param namespaceOption replaces the kubeconfig context's namespace; may be empty
    */
-  Shell(ControlPlane controlPlane, Path bin, String namespaceOption) throws IOException {
+  ClusterShell(ControlPlane controlPlane, Path bin, String namespaceOption) throws IOException {
     this.bin = bin;
     kubeconfig = controlPlane.kubeconfig();
     program(
