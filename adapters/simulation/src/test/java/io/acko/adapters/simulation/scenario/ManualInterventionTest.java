@@ -12,16 +12,17 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * Manual interventions under load, such as scaling a StatefulSet or clearing the status.
  *
- * <p>{@code -Dseeds=1000} runs more seeds; {@code -Dseed=7} replays one with its trace.
+ * <p>{@code -Dintervention.seeds=1000} runs more seeds; {@code -Dintervention.seed=7} replays one
+ * with its trace.
  */
 @Tag("slow")
 class ManualInterventionTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 40);
-  private static final int FIRST = Integer.getInteger("seeds.from", 1);
+  private static final int SEEDS = Integer.getInteger("intervention.seeds", 40);
+  private static final int FIRST = Integer.getInteger("intervention.seeds.from", 1);
   private static final int WHOLE_TRACE = 1_000_000;
 
   @Test
-  @DisabledIfSystemProperty(named = "seed", matches = ".+")
+  @DisabledIfSystemProperty(named = "intervention.seed", matches = ".+")
   @Tag("B123")
   void convergesWithoutDataLoss() {
     List<String> broken =
@@ -37,11 +38,12 @@ class ManualInterventionTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "seed", matches = ".+")
+  @EnabledIfSystemProperty(named = "intervention.seed", matches = ".+")
   void replaysOneSeed() {
     SimulationResult outcome =
         Simulation.run(
-            Scenario.durability(Long.getLong("seed")).with(ManualInterventions::install),
+            Scenario.durability(Long.getLong("intervention.seed"))
+                .with(ManualInterventions::install),
             WHOLE_TRACE);
 
     System.out.println(outcome.text());

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that random seeds detect bugs in the safety logic. */
 @Tag("slow")
 class SafetyBugsTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 100);
+  private static final int SEEDS = Integer.getInteger("bug.seeds", 100);
 
   private static Stream<Arguments> bugs() {
     return Stream.of(
