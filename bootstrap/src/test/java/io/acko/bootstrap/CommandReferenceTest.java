@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -25,8 +25,10 @@ class CommandReferenceTest {
             Generated from `acko COMMAND --help`. See [Command line](../guide/cli.md) for installation and an introduction.
             """);
     page.append(help(acko));
-    new TreeMap<>(acko.getSubcommands())
-        .forEach((name, command) -> page.append("\n## acko " + name + "\n" + help(command)));
+    // These are the commands that the help lists, without the hidden ones.
+    for (String name : new TreeSet<>(acko.getHelp().subcommands().keySet())) {
+      page.append("\n## acko " + name + "\n" + help(acko.getSubcommands().get(name)));
+    }
 
     if (Boolean.getBoolean("pages.write")) {
       Files.writeString(PAGE, page);
