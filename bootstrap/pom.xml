@@ -221,7 +221,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The CLI archive: launcher, jars and samples. -->
+        <!-- The CLI archive: launcher, jars and samples. .ci/cli-archive adds a Java runtime to it. -->
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
@@ -274,6 +274,28 @@
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- Removes the jars and the archive of other versions, which would be released too. -->
+            <id>remove-old-packages</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>acko-*.tar.gz</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
           <execution>
             <!-- Requests recorded by an earlier build would hide unused RBAC verbs. -->
             <id>forget-asked-verbs</id>

@@ -8,9 +8,7 @@ import java.util.Locale;
  */
 public enum Setting {
   KUBECONFIG(
-      "",
-      "FILE",
-      "kubeconfig file (default: KUBECONFIG, ~/.kube/config, then the pod's service" + " account)"),
+      "", "FILE", "kubeconfig file (default: the same as kubectl, then the pod's service account)"),
   NAMESPACE("", "NAME[,NAME…]", "namespaces to watch (default: all)"),
   SELECTOR("", "LABELS", "label selector for the clusters to manage (default: all)"),
   LEASE_NAMESPACE(

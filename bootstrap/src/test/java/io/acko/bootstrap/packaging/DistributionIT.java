@@ -109,12 +109,12 @@ class DistributionIT {
     try (Stream<Path> files = Files.list(home.resolve("lib"))) {
       jars = files.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
-    ToolProvider.findFirst("jdeps")
-        .orElseThrow()
-        .run(
-            new PrintWriter(jdeps, true),
-            new PrintWriter(jdeps, true),
-            new String[] {"-summary", "--multi-release", "25", "-include", ".*", "-cp", jars});
+    PrintWriter out = new PrintWriter(jdeps, true);
+    int code =
+        ToolProvider.findFirst("jdeps")
+            .orElseThrow()
+            .run(out, out, "-summary", "--multi-release", "25", "-include", ".*", "-cp", jars);
+    assertThat(code).as(jdeps.toString()).isZero();
 
     // Jackson reads the annotations of java.beans if they exist. That module is large and optional.
     assertThat(

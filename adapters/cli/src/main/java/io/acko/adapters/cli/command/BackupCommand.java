@@ -45,7 +45,8 @@ public final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "URL",
-      description = "Destination: s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX.")
+      description =
+          "Where to store the backup, as a URL: s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX.")
   private Optional<String> to = Optional.empty();
 
   @Option(

@@ -56,7 +56,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "URL",
       description =
-          "Location of a backup, or s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX for the newest backup there.")
+          "Location of a backup, or of a store for its newest backup: s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX.")
   private Optional<String> from = Optional.empty();
 
   @Option(
