@@ -45,8 +45,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "URL",
-      description =
-          "Where to store the backup, as a URL: s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX.")
+      description = {"Store that gets the backup:", "s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX."})
   private Optional<String> to = Optional.empty();
 
   @Option(

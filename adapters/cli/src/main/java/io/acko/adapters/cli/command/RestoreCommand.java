@@ -55,8 +55,10 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "URL",
-      description =
-          "Location of a backup, or of a store for its newest backup: s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX.")
+      description = {
+        "A backup, or a store to use its newest backup:",
+        "s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX."
+      })
   private Optional<String> from = Optional.empty();
 
   @Option(
