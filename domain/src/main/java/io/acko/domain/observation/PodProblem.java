@@ -40,6 +40,7 @@ public record PodProblem(FailureReason reason, String container, String text) {
           ObjectNames.SERVER_CONTAINER,
           ObjectNames.INIT_CONTAINER,
           ObjectNames.DIRECTORIES_CONTAINER,
+          ObjectNames.REFILL_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER);
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");

@@ -66,6 +66,12 @@ class PodProblemTest {
   }
 
   @Test
+  void quotesOutputOfTheRefillContainer() {
+    assertThat(PodProblem.terminated("aerospike-refill", "Error", 1, "rm: I/O error").text())
+        .endsWith("rm: I/O error");
+  }
+
+  @Test
   void podWithoutSandboxBecomesFailedMount() {
     Optional<String> none = Optional.empty();
     ObservedPod pod =

@@ -103,11 +103,12 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
                 context
                     .owned(context.names().configMap(set.id()))
                     .map(context::replicationFactorsIn)
+                    .filter(file -> !file.namespaces().isEmpty())
                     .or(() -> lastValidFactors(context))
                     .stream());
   }
 
-  /** Stands in for a ConfigMap that was deleted. */
+  /** Stands in for a ConfigMap that was deleted, or edited so that it cannot be parsed. */
   private static Optional<ReplicationFactors> lastValidFactors(ReconcileContext context) {
     return context
         .resource()

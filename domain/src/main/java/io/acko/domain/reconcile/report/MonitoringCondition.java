@@ -92,7 +92,7 @@ record MonitoringCondition(Status status, String reason, String message) {
       case ObjectLookup.Failed(String why) ->
           Optional.of(
               new MonitoringCondition(
-                  Status.UNKNOWN, "Forbidden", ref + " cannot be read: " + why));
+                  Status.UNKNOWN, "ReadFailed", ref + " cannot be read: " + why));
     };
   }
 }

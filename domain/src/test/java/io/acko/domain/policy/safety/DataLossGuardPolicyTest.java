@@ -7,6 +7,8 @@ import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
@@ -35,6 +37,19 @@ class DataLossGuardPolicyTest {
     assertThat(isHeld(cluster)).as("unknown is not empty").isTrue();
 
     assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
+  }
+
+  @Test
+  void blocksRemovalOfNamespaceWhenConfigMapCannotBeParsed() {
+    TestCluster cluster = running(MEMORY);
+    cluster.reconcile();
+    ObservedObject map =
+        cluster.observed().object(cluster.observed().resource().names().configMap(0)).orElseThrow();
+    JsonObject edited = map.body().with("data", JsonObject.of("aerospike.conf", "namespace {"));
+    cluster.withObject(
+        new ObservedObject(map.ref(), map.uid(), map.version(), map.owner(), false, edited));
+
+    assertThat(isHeld(cluster.withUnappliedSpec(spec("tset", MEMORY, false)))).isTrue();
   }
 
   @ParameterizedTest
