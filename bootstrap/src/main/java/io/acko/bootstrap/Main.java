@@ -8,6 +8,7 @@ import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.Injectors;
+import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
     name = "acko",
     description = "A Kubernetes operator for Aerospike Community Edition.",
     mixinStandardHelpOptions = true,
-    version = "acko 0.1.0",
+    version = "acko " + OperatorModule.VERSION,
     footerHeading = "Examples:%n",
     footer = {
       "  ${COMMAND-NAME} status demo -n data",

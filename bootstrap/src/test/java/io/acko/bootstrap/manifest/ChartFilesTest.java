@@ -3,6 +3,7 @@ package io.acko.bootstrap.manifest;
 import static io.acko.bootstrap.manifest.RenderedChart.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.observability.metrics.MonitoringAssets;
 import io.acko.adapters.testkit.cluster.RequiredPrograms;
@@ -39,6 +40,7 @@ class ChartFilesTest {
 
     assertThat(RenderedChart.file("Chart.yaml").lines())
         .contains("version: " + pom.group(1), "appVersion: " + pom.group(1));
+    assertThat(OperatorModule.VERSION).as("OperatorModule.VERSION").isEqualTo(pom.group(1));
   }
 
   /** Runs first, because the other tests render the files that it writes. */
