@@ -3,10 +3,10 @@ package io.acko.bootstrap.manifest;
 import static io.acko.bootstrap.manifest.RenderedChart.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.observability.metrics.MonitoringAssets;
 import io.acko.adapters.testkit.cluster.RequiredPrograms;
+import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
