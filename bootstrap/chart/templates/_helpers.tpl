@@ -21,6 +21,11 @@ app.kubernetes.io/name: {{ include "acko.name" . }}
 {{- end }}
 {{- end -}}
 
+{{- /* Flux and kustomize reject a repeated key. Arguments: the root context and the labels that take precedence. */ -}}
+{{- define "acko.labelsWith" -}}
+{{ mergeOverwrite (include "acko.labels" (first .) | fromYaml) (default dict (last .)) | toYaml }}
+{{- end -}}
+
 {{- /*
 A released chart has its image's digest in an annotation. As a default value, the digest would
 override image.tag, and helm upgrade --reuse-values would keep the old image.

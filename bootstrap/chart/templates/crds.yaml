@@ -2,7 +2,8 @@
 {{- if .Values.crds.install }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 {{- $crd := $.Files.Get $path }}
-{{- with $.Values.crds.annotations }}
+{{- /* The files already have the resource policy. */}}
+{{- with omit (default dict $.Values.crds.annotations) "helm.sh/resource-policy" }}
 {{- $start := "\nmetadata:\n  annotations:\n" }}
 {{- $crd = replace $start (printf "%s%s\n" $start (toYaml . | indent 4)) $crd }}
 {{- end }}

@@ -20,10 +20,7 @@ metadata:
   name: {{ include "acko.name" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "acko.labels" . | nindent 4 }}
-    {{- with .Values.serviceMonitor.additionalLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "acko.labelsWith" (list . .Values.serviceMonitor.additionalLabels) | nindent 4 }}
 spec:
   selector:
     matchLabels:

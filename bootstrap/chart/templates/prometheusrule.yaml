@@ -11,10 +11,7 @@ metadata:
   name: {{ include "acko.name" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "acko.labels" . | nindent 4 }}
-    app.kubernetes.io/component: monitoring
-    {{- with .Values.prometheusRule.additionalLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- $labels := mergeOverwrite (dict "app.kubernetes.io/component" "monitoring") (default dict .Values.prometheusRule.additionalLabels) }}
+    {{- include "acko.labelsWith" (list . $labels) | nindent 4 }}
 {{ $rules }}
 {{- end }}

@@ -534,6 +534,35 @@ class ChartTest {
   }
 
   @Test
+  void overlappingLabelsAndAnnotationsRepeatNoKey() {
+    String values =
+        """
+        commonLabels: {release: a, app.kubernetes.io/component: operator}
+        serviceMonitor: {enabled: true, additionalLabels: {release: b}}
+        prometheusRule: {enabled: true, additionalLabels: {release: b}}
+        crds: {annotations: {helm.sh/resource-policy: keep}}
+        """;
+
+    assertThat(RenderedChart.text("acko", "ops", values).split("(?m)^---$"))
+        .allSatisfy(
+            object ->
+                assertThat(
+                        object
+                            .lines()
+                            .takeWhile(line -> !line.matches("spec:|rules:|webhooks:|subjects:"))
+                            .filter(line -> line.startsWith("    "))
+                            .map(line -> line.split(":", -1)[0]))
+                    .doesNotHaveDuplicates())
+        .filteredOn(object -> object.contains("release: b"))
+        .hasSize(2);
+  }
+
+  @Test
+  void acceptsTheValuesThatAParentChartPasses() {
+    assertThat(objects("{enabled: true, global: {a: b}}")).isEqualTo(objects("{}"));
+  }
+
+  @Test
   void runsAsNonRootWithoutFixedUser() {
     assertThat(RenderedChart.text("acko", "ops", "crds: {install: false}"))
         .contains("runAsNonRoot: true")
@@ -554,6 +583,8 @@ class ChartTest {
         "image: {digest: latest} | /image/digest",
         "commonLabels: {app.kubernetes.io/name: other} | commonLabels",
         "replicaCount: null | replicaCount",
+        "webhook: null | missing property 'webhook'",
+        "webhook: {port: null} | missing property 'port'",
         "fullnameOverride: 1st | must begin with a letter",
         "podLabels: {app.kubernetes.io/name: other} | podLabels",
         "telemetry: {port: 9443} | must differ",
