@@ -50,7 +50,8 @@ class ImageIT {
     assertThat(config.path("WorkingDir").asString()).isEqualTo("/tmp");
     assertThat(config.at("/Labels/org.opencontainers.image.licenses").asString())
         .isEqualTo("Apache-2.0");
-    assertThat(config.at("/Labels/org.opencontainers.image.version").asString()).startsWith("0.");
+    assertThat(config.at("/Labels/org.opencontainers.image.version").asString())
+        .matches("\\d+\\.\\d+\\.\\d+.*");
     assertThat(config.path("Entrypoint").valueStream().map(JsonNode::asString))
         .startsWith("java")
         .contains("@/opt/acko/jvm.options")
