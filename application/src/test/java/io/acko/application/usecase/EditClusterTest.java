@@ -14,6 +14,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -122,7 +123,7 @@ class EditClusterTest {
     }
 
     @Override
-    public Reading<List<Event>> events(ClusterKey key) {
+    public Reading<List<Event>> events(ClusterKey key, Uid uid) {
       return new Reading.Known<>(List.of());
     }
 

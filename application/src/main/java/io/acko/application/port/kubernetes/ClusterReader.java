@@ -5,6 +5,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,8 @@ public interface ClusterReader {
   /** Returns the complete resource, or an unknown result if the request fails. Never throws. */
   ReadResult<JsonObject> stored(ClusterKey key);
 
-  /** Returns the cluster's Events, oldest first. Never throws. */
-  Reading<List<Event>> events(ClusterKey key);
+  /** Returns the Events of the cluster with this UID, oldest first. Never throws. */
+  Reading<List<Event>> events(ClusterKey key, Uid uid);
 
   /** Returns the Kubernetes node of each scheduled pod, by pod name. Never throws. */
   Reading<Map<String, String>> podNodes(ClusterKey key);

@@ -66,7 +66,7 @@ public abstract class ClusterReaderContract {
         .record(
             other, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Created", "made", "created-1"));
 
-    assertThat(known(records().events(one.key())))
+    assertThat(known(records().events(one.key(), one.uid())))
         .singleElement()
         .satisfies(
             reported -> {
@@ -77,8 +77,13 @@ public abstract class ClusterReaderContract {
   }
 
   @Test
-  void newClusterHasNoEvents() {
-    List<Event> none = known(records().events(environment().createCluster().key()));
+  void recreatedClusterHasNoEvents() {
+    ClusterResource old = environment().createCluster();
+    recorder()
+        .record(old, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Created", "made", "old-1"));
+    ClusterResource recreated = environment().recreate(old.key());
+
+    List<Event> none = known(records().events(recreated.key(), recreated.uid()));
 
     assertThat(none).isEmpty();
   }

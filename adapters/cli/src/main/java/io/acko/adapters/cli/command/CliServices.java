@@ -10,6 +10,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,8 +36,9 @@ public record CliServices(
     implements AutoCloseable {
   /** Reads what belongs to a stored cluster. */
   ClusterReport report(ClusterKey key, JsonObject object) {
+    Uid uid = new Uid(object.text("metadata", "uid").orElse(""));
     return new ClusterReport(
-        object, reader.events(key), backupResources(key), reader.podNodes(key));
+        object, reader.events(key, uid), backupResources(key), reader.podNodes(key));
   }
 
   /** Returns all backups, restores and schedules of a cluster. */

@@ -153,7 +153,7 @@ public final class StatusPrinter {
     long remaining = migration.remainingPartitions();
     String partitions =
         remaining == 0 ? "no partitions" : ValidationPrinter.counted(remaining, "partition");
-    return "; " + partitions + " to migrate, as of " + age(migration.lastChecked());
+    return "; " + partitions + " to migrate (since " + age(migration.lastChecked()) + ")";
   }
 
   private static String template(TemplateSnapshot snapshot) {
@@ -220,7 +220,7 @@ public final class StatusPrinter {
                   .text("lastTransitionTime")
                   .map(time -> RelativeTime.of(time, now))
                   .orElse(""),
-              condition.text("reason").orElse("") + ": " + condition.text("message").orElse("")));
+              condition.text("reason").orElse("") + ": " + shortened(condition.text("message").orElse(""))));
     }
     table(
         out,
@@ -248,7 +248,14 @@ public final class StatusPrinter {
     return List.of(
         event.at().map(this::age).orElse("-"),
         event.severity() == ClusterEvent.Severity.WARNING ? "warning" : "normal",
-        event.reason() + ": " + event.message());
+        event.reason() + ": " + shortened(event.message()));
+  }
+
+  /** Replaces the error that opened the breaker, which up to five conditions and an event quote. */
+  private String shortened(String message) {
+    return status.breaker().state() instanceof BreakerOpenState open && !open.message().isEmpty()
+        ? message.replace(open.message(), "(see breaker above)")
+        : message;
   }
 
   /** Prints a labeled line, unless the text is empty. */

@@ -8,6 +8,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
@@ -34,15 +35,12 @@ public final class KubernetesClusterReader implements ClusterReader {
   }
 
   @Override
-  public Reading<List<Event>> events(ClusterKey key) {
+  public Reading<List<Event>> events(ClusterKey key, Uid uid) {
     ApiPath path =
         ApiPath.collection(key.namespace(), "v1", "events")
             .with(
                 "fieldSelector",
-                "involvedObject.kind="
-                    + ObjectKind.AEROSPIKE_CLUSTER.kind()
-                    + ",involvedObject.name="
-                    + key.name());
+                "involvedObject.uid=" + uid.text());
     return switch (reader.list(path)) {
       case Reading.Known<JsonObject>(JsonObject list) ->
           new Reading.Known<>(

@@ -12,6 +12,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Instant;
@@ -42,12 +43,11 @@ final class StoreClusterReader implements ClusterReader {
   }
 
   @Override
-  public Reading<List<Event>> events(ClusterKey key) {
-    String uid = store.get(ObjectKey.of(key)).map(cluster -> cluster.uid().text()).orElse("");
+  public Reading<List<Event>> events(ClusterKey key, Uid uid) {
     return new Reading.Known<>(
         store.list(Kinds.EVENT).stream()
             .map(StoredObject::written)
-            .filter(event -> event.text("regarding").equals(Optional.of(uid)))
+            .filter(event -> event.text("regarding").equals(Optional.of(uid.text())))
             .map(StoreClusterReader::toEvent)
             .toList());
   }

@@ -23,3 +23,9 @@ status:
   conditions:
     - {type: Available, status: "True", reason: ClusterAvailable, message: 2/3 pods ready, lastTransitionTime: "2026-05-29T12:00:00Z", observedGeneration: 6}
     - {type: Ready, status: "False", reason: Error, message: 2/3 pods ready; the spec is refused, lastTransitionTime: "2026-06-01T11:48:00Z", observedGeneration: 6}
+    - type: Stalled
+      status: "True"
+      reason: PermanentError
+      message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only, and a Community Edition server fails to start with it; remove it. Retries are suspended"
+      lastTransitionTime: "2026-06-01T11:48:00Z"
+      observedGeneration: 6
