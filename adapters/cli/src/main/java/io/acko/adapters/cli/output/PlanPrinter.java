@@ -97,7 +97,8 @@ public final class PlanPrinter {
               .orElse("none completed"));
       writer.item(
           "  → ",
-          "to take one now (without a schedule, add --to URL): acko backup %s -n %s --wait".formatted(key.name(), key.namespace()));
+          "to take one now (without a schedule, add --to URL): acko backup %s -n %s --wait"
+              .formatted(key.name(), key.namespace()));
     }
   }
 

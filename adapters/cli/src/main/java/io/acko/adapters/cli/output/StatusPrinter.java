@@ -220,7 +220,9 @@ public final class StatusPrinter {
                   .text("lastTransitionTime")
                   .map(time -> RelativeTime.of(time, now))
                   .orElse(""),
-              condition.text("reason").orElse("") + ": " + shortened(condition.text("message").orElse(""))));
+              condition.text("reason").orElse("")
+                  + ": "
+                  + shortened(condition.text("message").orElse(""))));
     }
     table(
         out,

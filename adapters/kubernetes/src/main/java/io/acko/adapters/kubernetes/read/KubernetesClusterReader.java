@@ -8,9 +8,9 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -38,9 +38,7 @@ public final class KubernetesClusterReader implements ClusterReader {
   public Reading<List<Event>> events(ClusterKey key, Uid uid) {
     ApiPath path =
         ApiPath.collection(key.namespace(), "v1", "events")
-            .with(
-                "fieldSelector",
-                "involvedObject.uid=" + uid.text());
+            .with("fieldSelector", "involvedObject.uid=" + uid.text());
     return switch (reader.list(path)) {
       case Reading.Known<JsonObject>(JsonObject list) ->
           new Reading.Known<>(

@@ -61,7 +61,8 @@ class KubernetesClusterReaderTest extends ClusterReaderContract {
         .record(
             cluster, new ClusterEvent(ClusterEvent.Severity.NORMAL, "Tested", "it is", "tested-1"));
 
-    assertThat(records().events(cluster.key(), cluster.uid()).known().orElseThrow().getFirst().at()).isPresent();
+    assertThat(records().events(cluster.key(), cluster.uid()).known().orElseThrow().getFirst().at())
+        .isPresent();
   }
 
   @Test
