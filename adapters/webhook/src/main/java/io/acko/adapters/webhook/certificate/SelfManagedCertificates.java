@@ -63,6 +63,10 @@ public final class SelfManagedCertificates implements CertificateSource {
     }
     return hasChanged(keys, served)
         ? switch (store.registrations()) {
+          // After a reinstallation, the kept Secret would make this replica ready too early.
+          case Reading.Known<List<Registration>>(List<Registration> found)
+              when served.isEmpty() && !isTrusted(keys, found) ->
+              CertificateLoadResult.failed("the leader has not set the CA bundles yet");
           case Reading.Known<List<Registration>>(List<Registration> found) ->
               result(keys, found, now, served);
           case Reading.Unknown<List<Registration>>(String why) ->
@@ -127,13 +131,15 @@ public final class SelfManagedCertificates implements CertificateSource {
   /** Switches to a new certificate only once the API server trusts its CA. */
   private static CertificateLoadResult result(
       CertificateSet keys, List<Registration> found, Instant now, Optional<CertifiedKey> served) {
-    boolean trusted =
-        keys.trusted().stream()
-            .filter(authority -> keys.isServedBy(authority))
-            .anyMatch(authority -> CaBundleInjector.includes(found, authority));
-    return hasChanged(keys, served) && !trusted && isValid(served, now)
+    return hasChanged(keys, served) && !isTrusted(keys, found) && isValid(served, now)
         ? new CertificateLoadResult(Optional.empty(), terms(keys), Optional.empty())
         : new CertificateLoadResult(keys.serving(), terms(keys), Optional.empty());
+  }
+
+  private static boolean isTrusted(CertificateSet keys, List<Registration> found) {
+    return keys.trusted().stream()
+        .filter(keys::isServedBy)
+        .anyMatch(authority -> CaBundleInjector.includes(found, authority));
   }
 
   private static CertificateLoadResult resultWithoutBundles(

@@ -107,6 +107,17 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
+  void followerWaitsForCaBundlesAfterReinstallation() {
+    begun();
+    registry.install("validating", 2);
+    follower.restart();
+
+    assertThat(follower.look().error()).contains("the leader has not set the CA bundles yet");
+    assertThat(follower.served).isEmpty();
+    begun();
+  }
+
+  @Test
   void followerNeverWrites() {
     begun();
     int writes = registry.writes();
