@@ -34,6 +34,12 @@
     <verify.forks>1</verify.forks>
     <!-- The optimizing JIT compiler costs a short-lived JVM more CPU time than it saves. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
+    <!-- For tests that share no state and use no real time. Running the classes concurrently in one JVM
+         uses every core and compiles the code only once. -->
+    <junit.concurrency>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent</junit.concurrency>
+    <!-- The slow tests of the domain and the simulation run long enough to gain from the C2 compiler. They allocate many
+         short-lived objects: a large young generation keeps collections rare, and huge pages (Linux only) speed up allocation. -->
+    <slow.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</slow.jvmArgs>
     <control-plane.required>false</control-plane.required>
 
     <fabric8.version>8.0.0</fabric8.version>

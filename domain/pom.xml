@@ -12,7 +12,6 @@
 
   <properties>
     <test.forks>2</test.forks>
-    <verify.forks>2</verify.forks>
   </properties>
 
   <build>
@@ -31,6 +30,12 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>${slow.jvmArgs}</argLine>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -10,12 +10,6 @@
   <name>acko adapter simulation</name>
   <description>A deterministic simulation of Kubernetes and Aerospike, and the acko simulate command</description>
 
-  <properties>
-    <!-- The tests share no state and use no real time. Running the classes concurrently in one JVM
-         uses every core and compiles the simulator only once. -->
-    <junit.concurrency>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent</junit.concurrency>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>
@@ -108,11 +102,9 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Only the slow tests run long enough to gain from the C2 compiler. They allocate many short-lived
-             objects: a large young generation keeps collections rare, and huge pages (Linux only) speed up allocation. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</argLine>
+          <argLine>${slow.jvmArgs}</argLine>
         </configuration>
       </plugin>
       <plugin>
