@@ -316,7 +316,9 @@ final class OperatorFixture implements AutoCloseable {
             .inNamespace(namespace.name())
             .withName(name + "-pdb")
             .get();
-    return budget != null && !budget.getSpec().getMaxUnavailable().equals(new IntOrString(0));
+    return budget != null
+        && !new IntOrString(0).equals(budget.getSpec().getMaxUnavailable())
+        && !new IntOrString("100%").equals(budget.getSpec().getMinAvailable());
   }
 
   void awaitGone(String name) {

@@ -44,8 +44,21 @@ public enum PdbEvictionState {
     // applied.
     PdbEvictionState unconfirmed = state.disruption().scaleDown().isPresent() ? BLOCKED : UNDECIDED;
     return DisruptionGuard.stableKey(context)
-        .map(key -> isSeenTwice(context, key, delays) ? ALLOWED : unconfirmed)
+        .map(
+            key ->
+                isSeenTwice(context, key, delays) && !hadMissingMember(context)
+                    ? ALLOWED
+                    : unconfirmed)
         .orElse(BLOCKED);
+  }
+
+  /**
+   * A node that responds only now and then keeps its cluster key. The status lists it as missing
+   * until it has been back for a while.
+   */
+  private static boolean hadMissingMember(SafetyContext context) {
+    return context.observed().resource().status().members().entrySet().stream()
+        .anyMatch(one -> one.getValue().isMissing() && context.members().contains(one.getKey()));
   }
 
   private static boolean isSeenTwice(SafetyContext context, String key, ReconcileDelays delays) {

@@ -10,13 +10,40 @@ import java.util.Optional;
 
 /** Builds the PodDisruptionBudget of a cluster. */
 public final class PdbManifest {
+  private static final String MAX = "maxUnavailable";
+  private static final String MIN = "minAvailable";
+  private static final JsonValue NONE = JsonValue.of(0);
+  private static final JsonValue ALL = JsonValue.of("100%");
 
   private PdbManifest() {}
 
   /** Returns whether the manifest is that of a PDB that allows no eviction. */
   public static boolean blocksEvictions(Manifest manifest) {
     return manifest.ref().kind() == ObjectKind.POD_DISRUPTION_BUDGET
-        && manifest.body().at("spec", "maxUnavailable").equals(Optional.of(JsonValue.of(0)));
+        && blocksEvictions(manifest.body());
+  }
+
+  /** Returns whether a PDB, given as the whole object, allows no eviction. */
+  public static boolean blocksEvictions(JsonObject pdb) {
+    return pdb.at("spec", MAX).equals(Optional.of(NONE))
+        || pdb.at("spec", MIN).equals(Optional.of(ALL));
+  }
+
+  /** Returns whether a PDB, given as the whole object, uses {@code minAvailable}. */
+  public static boolean hasMinAvailable(JsonObject pdb) {
+    return pdb.at("spec", MIN).isPresent();
+  }
+
+  /** Returns a PDB that allows no eviction. It keeps the field that the existing PDB uses. */
+  public static Manifest blocking(ClusterResource owner, Optional<JsonObject> existing) {
+    return existing.filter(PdbManifest::hasMinAvailable).isPresent()
+        ? build(owner, MIN, ALL)
+        : build(owner, MAX, NONE);
+  }
+
+  /** Returns a PDB that keeps this number of pods available. */
+  public static Manifest withMinAvailable(ClusterResource owner, int pods) {
+    return build(owner, MIN, JsonValue.of(pods));
   }
 
   /**
@@ -25,12 +52,16 @@ public final class PdbManifest {
    * @param maxUnavailable a number or a percentage; 0 blocks all evictions
    */
   public static Manifest of(ClusterResource owner, JsonValue maxUnavailable) {
+    return build(owner, MAX, maxUnavailable);
+  }
+
+  private static Manifest build(ClusterResource owner, String field, JsonValue value) {
     return ManifestFragments.owned(
         owner,
         owner.names().disruptionBudget(),
         CustomMetadata.NONE,
         JsonObject.build()
-            .put("maxUnavailable", maxUnavailable)
+            .put(field, value)
             .put("selector", ManifestFragments.podSelector(owner.names())));
   }
 }

@@ -4,6 +4,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -34,6 +35,9 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    if (awaitsPdb(context)) {
+      return new PolicyResult.InSync();
+    }
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = context.spec().racks();
     // Only scales up. ScaleDownPolicy removes pods, after the safety checks.
@@ -45,6 +49,20 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
       steps.addAll(removedRack(context, removedRack));
     }
     return PolicyResult.of(steps);
+  }
+
+  /**
+   * Under a PDB with a fixed {@code minAvailable}, each new pod would allow one more eviction.
+   * {@code PdbPolicy} closes it in this reconcile, and reports a failure to do so.
+   */
+  private static boolean awaitsPdb(ReconcileContext context) {
+    return !context.spec().disruptionBudgetDisabled()
+        && context
+            .owned(context.names().disruptionBudget())
+            .map(ObservedObject::body)
+            .filter(pdb -> PdbManifest.hasMinAvailable(pdb) && !PdbManifest.blocksEvictions(pdb))
+            .isPresent()
+        && ScaleUpCalculator.isDue(context.observed());
   }
 
   /**

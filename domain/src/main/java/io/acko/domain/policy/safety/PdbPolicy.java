@@ -1,6 +1,7 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.disruption.PdbEvictionState;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ObservedCluster;
@@ -11,8 +12,11 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.IntOrPercent;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.topology.RackStatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -26,8 +30,6 @@ import java.util.stream.Stream;
  * writes. A plain pod deletion bypasses the PDB.
  */
 public final class PdbPolicy implements ReconcilePolicy {
-  private static final JsonValue NONE = JsonValue.of(0);
-  private static final String MAX = "maxUnavailable";
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -42,8 +44,7 @@ public final class PdbPolicy implements ReconcilePolicy {
               .toList());
     }
     List<WriteStep> steps =
-        context.apply(
-            isOpen(context, budget) ? open(context.observed()) : closed(context.observed()));
+        context.apply(manifest(context, budget, maxUnavailable(context.observed())));
     // The pods must never be without a PDB, so ACKO's are deleted only once ours is observed.
     if (steps.isEmpty() && budget.filter(pdb -> !pdb.terminating()).isPresent()) {
       steps =
@@ -65,11 +66,7 @@ public final class PdbPolicy implements ReconcilePolicy {
                 && !context.topology().pods().isEmpty()
                 && rackPdbs(context).findAny().isEmpty());
     return needed
-        ? kept(
-            context,
-            context.apply(
-                PdbManifest.of(
-                    context.resource(), isOpen(context, budget) ? JsonValue.of(1) : NONE)))
+        ? kept(context, context.apply(manifest(context, budget, JsonValue.of(1))))
         : new PolicyResult.InSync();
   }
 
@@ -103,11 +100,45 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   private static boolean isClosed(ObservedObject budget) {
-    return budget.body().map("spec").get(MAX).equals(Optional.of(NONE));
+    return PdbManifest.blocksEvictions(budget.body());
+  }
+
+  /**
+   * Uses {@code minAvailable} if evictions can empty a rack. Kubernetes subtracts {@code
+   * maxUnavailable} from the replicas of only those StatefulSets that have a pod, so it would allow
+   * the next eviction until the pod is created again (ADR 0027). A fixed minimum would allow more
+   * evictions after a scale-up, so it is closed before one.
+   */
+  private static Manifest manifest(
+      ReconcileContext context, Optional<ObservedObject> budget, JsonValue maxUnavailable) {
+    List<Integer> racks =
+        context.topology().statefulSets().stream().map(RackStatefulSet::replicas).toList();
+    int pods = racks.stream().mapToInt(Integer::intValue).sum();
+    int evictions =
+        IntOrPercent.read(Optional.of(maxUnavailable)).orElse(IntOrPercent.NONE).roundedUp(pods);
+    Optional<JsonObject> existing = budget.map(ObservedObject::body);
+    boolean hasMin = existing.filter(PdbManifest::hasMinAvailable).isPresent();
+    if (!isOpen(context, budget) || (hasMin && isAboutToScaleUp(context))) {
+      return PdbManifest.blocking(context.resource(), existing);
+    }
+    if (!hasMin && racks.stream().noneMatch(rack -> rack > 0 && rack <= evictions && rack < pods)) {
+      return PdbManifest.of(context.resource(), maxUnavailable);
+    }
+    // A PDB cannot have both fields, and an apply removes only one that no other manager owns.
+    // Changing its value to 0 first makes the operator the only owner.
+    return evictions > 0 && (hasMin || budget.stream().allMatch(PdbPolicy::isClosed))
+        ? PdbManifest.withMinAvailable(context.resource(), Math.max(0, pods - evictions))
+        : PdbManifest.blocking(context.resource(), existing);
+  }
+
+  private static boolean isAboutToScaleUp(ReconcileContext context) {
+    return !context.specUnverified()
+        && !context.spec().paused()
+        && ScaleUpCalculator.isDue(context.observed());
   }
 
   /** Limits maxUnavailable so that evictions cannot remove all replicas of a record. */
-  private static Manifest open(ObservedCluster observed) {
+  private static JsonValue maxUnavailable(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     // A higher replication factor protects the data only after it has been applied. The nodes are
     // asked as well, because appliedSpec is not updated by a rollout that did not complete.
@@ -126,14 +157,8 @@ public final class PdbPolicy implements ReconcilePolicy {
             .mapToInt(ReplicationFactors::evictable)
             .min()
             .orElseThrow();
-    return PdbManifest.of(
-        observed.resource(),
-        spec.maxUnavailable()
-            .filter(_ -> spec.unavailablePods() <= most)
-            .orElse(JsonValue.of(most)));
-  }
-
-  private static Manifest closed(ObservedCluster observed) {
-    return PdbManifest.of(observed.resource(), NONE);
+    return spec.maxUnavailable()
+        .filter(_ -> spec.unavailablePods() <= most)
+        .orElse(JsonValue.of(most));
   }
 }

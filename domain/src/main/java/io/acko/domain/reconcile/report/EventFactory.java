@@ -6,6 +6,7 @@ import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
@@ -387,12 +388,10 @@ public final class EventFactory {
 
   /** Describes the effect of a PDB update on node drains. */
   private static String evictions(WriteStep.Apply apply) {
-    Optional<Integer> maxUnavailable =
-        apply.manifest().body().at("spec", "maxUnavailable").flatMap(JsonValue::asInteger);
     if (apply.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET) {
       return "";
     }
-    return maxUnavailable.equals(Optional.of(0))
+    return PdbManifest.blocksEvictions(apply.manifest())
         ? " blocks evictions until the Aerospike cluster is stable"
         : " allows evictions";
   }

@@ -38,6 +38,18 @@ public final class ScaleUpCalculator {
         : scaledUp(observed);
   }
 
+  /** Returns whether a rack can get more pods now. */
+  public static boolean isDue(ObservedCluster observed) {
+    List<Rack> racks = observed.resource().spec().racks();
+    List<Integer> replicas = replicas(observed);
+    RackTopology topology = RackTopology.of(observed);
+    return IntStream.range(0, racks.size())
+        .anyMatch(
+            i ->
+                replicas.get(i)
+                    > topology.forRack(racks.get(i).id()).map(RackStatefulSet::replicas).orElse(0));
+  }
+
   /**
    * Returns the current replica count, or the one before hibernation. A cluster resumes at its
    * previous size, because a new node could satisfy min-cluster-size in place of a missing one.

@@ -3,7 +3,9 @@ package io.acko.domain.policy.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
@@ -83,6 +85,64 @@ class PdbPolicyTest {
     cluster.later(Duration.ofHours(3));
     assertThat(budgets(cluster, Duration.ofMinutes(10))).as("no repeated write").isEmpty();
     assertThat(allowed(cluster)).contains("0");
+  }
+
+  @Test
+  void nodeThatRespondsOnlyNowAndThenDoesNotReopenThePdbEachTime() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    List<String> seen = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      cluster.pod("demo-0-1").unreachable();
+      cluster.later(Duration.ofSeconds(2)).reconcile();
+      cluster.joined(TestCluster.KEY);
+      cluster.later(Duration.ofSeconds(2)).reconcile();
+      cluster.later(Duration.ofSeconds(2)).reconcile();
+      seen.add(allowed(cluster).orElseThrow());
+    }
+
+    assertThat(seen).containsExactly("1", "1", "1", "0", "0", "0", "0", "0");
+    budgets(cluster, Duration.ofMinutes(3));
+    assertThat(allowed(cluster)).contains("1");
+  }
+
+  @Test
+  void usesMinAvailableIfAnEvictionCanEmptyARack() {
+    TestCluster cluster = TestCluster.stable(withRacks(3, "[{id: 1}, {id: 2}]"));
+    budgets(cluster, Duration.ofMinutes(1));
+    assertThat(limit(cluster)).isEqualTo(Doc.of("{minAvailable: 2}"));
+    assertThat(budgets(cluster, Duration.ofMinutes(10))).isEmpty();
+
+    cluster.pod("demo-1-0").unreachable();
+    cluster.reconcile();
+    assertThat(limit(cluster)).isEqualTo(Doc.of("{minAvailable: 100%}"));
+
+    assertThat(allowed(TestCluster.stable(withRacks(4, "[{id: 1}, {id: 2}]")))).contains("1");
+  }
+
+  @Test
+  void scaleUpWaitsUntilMinAvailableBlocksEvictions() {
+    TestCluster cluster = TestCluster.stable(withRacks(3, "[{id: 1}, {id: 2}]"));
+    budgets(cluster, Duration.ofMinutes(1));
+    cluster.withUnappliedSpec(withRacks(6, "[{id: 1}, {id: 2}]"));
+
+    cluster.reconcile();
+    assertThat(limit(cluster)).isEqualTo(Doc.of("{minAvailable: 100%}"));
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(1);
+
+    cluster.reconcile();
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(3);
+  }
+
+  private static ClusterSpec withRacks(int size, String racks) {
+    return ClusterSpec.read(
+        TestCluster.spec(size)
+            .document()
+            .overlaidBy(Doc.of("{rackConfig: {racks: " + racks + "}}")));
+  }
+
+  private static JsonObject limit(TestCluster cluster) {
+    return cluster.observed().object(budget()).orElseThrow().body().map("spec").without("selector");
   }
 
   /** ACKO's PDB only counts ready pods, so a second drain removes the last replica. */

@@ -60,8 +60,21 @@ public final class EvictionApi {
   }
 
   private long desired(StoredObject budget) {
+    if (blocksAll(budget)) {
+      return expected(budget);
+    }
     int most = budget.spec().get("maxUnavailable").flatMap(JsonValue::asInteger).orElse(1);
-    return Math.max(0, expected(budget) - most);
+    return budget
+        .spec()
+        .integer("minAvailable")
+        .map(Integer::longValue)
+        .orElseGet(() -> Math.max(0, expected(budget) - most));
+  }
+
+  /** Returns whether a PDB allows no eviction, however many pods are ready. */
+  public static boolean blocksAll(StoredObject budget) {
+    return budget.spec().integer("maxUnavailable").equals(Optional.of(0))
+        || budget.spec().text("minAvailable").equals(Optional.of("100%"));
   }
 
   /** Counts the replicas of the selected pods' StatefulSets, so a missing pod counts as well. */

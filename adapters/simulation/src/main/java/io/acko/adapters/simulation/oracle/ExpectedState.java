@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -11,6 +12,7 @@ import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
+import io.acko.domain.spec.IntOrPercent;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -68,6 +70,17 @@ final class ExpectedState {
 
   private int size() {
     return isHibernated() ? 0 : spec.size();
+  }
+
+  /** Returns the names of the pods that the spec has. */
+  List<String> podNames() {
+    List<String> pods = new ArrayList<>();
+    for (int i = 0; i < spec.racks().size(); i++) {
+      for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
+        pods.add(names.pod(spec.racks().get(i).id(), ordinal));
+      }
+    }
+    return pods;
   }
 
   /** Returns the first difference from the desired state, if any. */
@@ -128,12 +141,7 @@ final class ExpectedState {
   private Optional<String> network() {
     TreeSet<String> expected = new TreeSet<>(Set.of(names.headlessService().toString()));
     if (spec.networking().podService().isPresent()) {
-      for (int i = 0; i < spec.racks().size(); i++) {
-        for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
-          String pod = names.pod(spec.racks().get(i).id(), ordinal);
-          expected.add(ObjectNames.podService(pod).toString());
-        }
-      }
+      podNames().forEach(pod -> expected.add(ObjectNames.podService(pod).toString()));
     }
     if (spec.monitoring().isEnabled()) {
       expected.add(names.metricsService().toString());
@@ -161,13 +169,32 @@ final class ExpectedState {
     JsonValue desired = spec.maxUnavailable().orElse(JsonValue.of(tolerated));
     return find(names.disruptionBudget())
         .filter(budget -> budget.owner().equals(Optional.of(cluster.uid())))
-        .flatMap(budget -> budget.spec().get("maxUnavailable"))
+        .flatMap(budget -> maxUnavailable(budget, desired))
         .filter(most -> !most.asText().equals(desired.asText()))
         // A lower value is correct if that many pods could hold all replicas.
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
         // A hibernated cluster has no pods to evict.
         .filter(_ -> !spec.disruptionBudgetDisabled() && !isHibernated())
         .map(most -> "the PDB has maxUnavailable " + most.asText().orElse(""));
+  }
+
+  /**
+   * Converts {@code minAvailable}. Returns the desired value if it means the same number of pods.
+   */
+  private Optional<JsonValue> maxUnavailable(StoredObject budget, JsonValue desired) {
+    if (EvictionApi.blocksAll(budget)) {
+      return Optional.of(JsonValue.of(0));
+    }
+    int evictions = IntOrPercent.read(Optional.of(desired)).orElseThrow().roundedUp(spec.size());
+    return budget
+        .spec()
+        .integer("minAvailable")
+        .map(
+            least ->
+                least == Math.max(0, spec.size() - evictions)
+                    ? desired
+                    : JsonValue.of(spec.size() - least))
+        .or(() -> budget.spec().get("maxUnavailable"));
   }
 
   /** Finds a StatefulSet of a removed rack. */

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
@@ -15,7 +16,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
-import java.util.Optional;
 
 /**
  * Checks that a reconcile that observes migrations closes the PDB, in any mode. Unlike {@link
@@ -105,9 +105,7 @@ public final class PdbOracle implements Oracle {
                 view.object(ref)
                     .filter(seen -> seen.version().text().equals(String.valueOf(pdb.version())))
                     .isPresent())
-        .filter(
-            pdb ->
-                !pdb.terminating() && !pdb.spec().integer("maxUnavailable").equals(Optional.of(0)))
+        .filter(pdb -> !pdb.terminating() && !EvictionApi.blocksAll(pdb))
         .isPresent();
   }
 }

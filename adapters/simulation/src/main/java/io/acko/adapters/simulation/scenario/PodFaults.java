@@ -11,11 +11,9 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -66,7 +64,7 @@ final class PodFaults {
 
   private static boolean closesBudget(StoreChange change) {
     return change.isOf(ObjectKind.POD_DISRUPTION_BUDGET.kind())
-        && change.after().spec().get("maxUnavailable").equals(Optional.of(JsonValue.of(0)));
+        && EvictionApi.blocksAll(change.after());
   }
 
   void plan(int count, Duration within) {

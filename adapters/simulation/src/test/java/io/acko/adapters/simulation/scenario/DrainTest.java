@@ -135,6 +135,20 @@ class DrainTest {
   }
 
   @Test
+  void blocksSecondEvictionWithoutTheOperatorWhileARackHasNoPod() {
+    env.user().spec().racks(5);
+    env.user().applySpec();
+    await("one pod per rack", () -> env.kubernetes().store().list(Kinds.STATEFUL_SET).size() == 5);
+    env.engine().run(TIMEOUT);
+    env.operator().stop();
+    assertThat(evicted("demo-1-0")).isTrue();
+
+    await("deleted", () -> env.kubernetes().store().get(key("demo-1-0")).isEmpty());
+
+    assertThat(evicted("demo-2-0")).isFalse();
+  }
+
+  @Test
   void detectsPdbThatIsFrozenWhileTheBreakerIsOpen() {
     SafetyBugs.pdbFrozenWhileOpen().apply(env);
 
