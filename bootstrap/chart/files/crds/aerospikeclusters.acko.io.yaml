@@ -5311,6 +5311,10 @@ spec:
                         podUID:
                           description: "UID of the Aerospike node's pod."
                           type: "string"
+                        restarted:
+                          description: "Whether the operator restarted the pod. maxIgnorablePods\
+                            \ does not apply to such a pod."
+                          type: "boolean"
                         startTime:
                           description: "Time at which the Aerospike node was first\
                             \ found missing."

@@ -89,7 +89,9 @@ enum CheckGroup {
   /** Removing a cluster member. */
   MEMBER_REMOVAL(SCALE_DOWN),
   /** Stopping all pods while keeping their data. */
-  HIBERNATION(HIBERNATE);
+  HIBERNATION(HIBERNATE),
+  /** Any hibernation, even one that may lose all data. */
+  EVERY_HIBERNATION(HIBERNATE, HIBERNATE_UNCHECKED);
 
   // Set.of returns an immutable set.
   @SuppressWarnings("ImmutableEnumChecker")

@@ -57,6 +57,12 @@ public final class DisruptionGuard {
     return SafetyContext.withoutTarget(observed, state, now).ignored();
   }
 
+  /** Returns whether a scale-down will remove the pod and lose no data with it. */
+  public static boolean isEmptySurplus(
+      ObservedCluster observed, PersistedOperatorState state, String pod, Instant now) {
+    return SafetyContext.withoutTarget(observed, state, now).isEmptySurplus(pod);
+  }
+
   /** Returns the message fragment that explains how to accept data loss in every namespace. */
   public static String totalDataLossHint(ClusterResource resource) {
     return DataLossOverride.of(resource)

@@ -52,7 +52,31 @@ public final class DisruptionStateTracker {
     // Hibernated nodes are not lost: they return with their data.
     return context.operatorState().hibernation().isPresent()
         ? state
-        : state.withLostNodes(NodeLossChecks.lostNodes(context));
+        : trackRestarts(state.withLostNodes(NodeLossChecks.lostNodes(context)), context.observed());
+  }
+
+  /**
+   * Marks the nodes that the operator restarted. The current disruption does not keep that fact,
+   * because the repair of another pod replaces it.
+   */
+  private static DisruptionState trackRestarts(DisruptionState state, ObservedCluster observed) {
+    DisruptionState marked = state;
+    for (CurrentDisruption one : started(state, observed).toList().reversed()) {
+      marked =
+          switch (one.type()) {
+            case DisruptionType.Restart _ -> marked.withRestarted(one.pods().keySet(), true);
+            case DisruptionType.Repair _ -> marked.withRestarted(one.pods().keySet(), false);
+            case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> marked;
+          };
+    }
+    return marked;
+  }
+
+  /** Returns the recorded disruptions that have started: the current one, then cancelled ones. */
+  private static Stream<CurrentDisruption> started(
+      DisruptionState state, ObservedCluster observed) {
+    return Stream.concat(state.current().stream(), state.cancelled().stream())
+        .filter(one -> DisruptionProgress.hasStarted(one, observed));
   }
 
   private static StableClusterSnapshot snapshot(
@@ -85,9 +109,8 @@ public final class DisruptionStateTracker {
    */
   private static DisruptionState trackScaleDown(DisruptionState state, SafetyContext context) {
     Optional<CurrentDisruption> begun =
-        Stream.concat(state.current().stream(), state.cancelled().stream())
+        started(state, context.observed())
             .filter(one -> one.type() instanceof DisruptionType.ScaleDown)
-            .filter(one -> DisruptionProgress.hasStarted(one, context.observed()))
             .findFirst();
     if (begun.isPresent() && begun.get().type() instanceof DisruptionType.ScaleDown removal) {
       CurrentDisruption started = begun.get();

@@ -5,6 +5,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
@@ -57,6 +58,27 @@ public final class OrderedPodCreation {
                     + pod.name()
                     + " is Ready; "
                     + PendingPods.remedy(pod));
+  }
+
+  /** Returns whether a later pod exists, which is scaled down only once this one is Ready. */
+  public static boolean holdsUpLaterPod(ObservedCluster observed, RackStatefulSet set, String pod) {
+    return applies(observed)
+        && observed.pod(set.name() + "-" + (set.pods().indexOf(pod) + 1)).isPresent();
+  }
+
+  /**
+   * A cluster resumes with its current StatefulSets. Validation covers only the spec, which may
+   * already have fewer pods per rack.
+   */
+  static List<String> checkResumable(SafetyContext context) {
+    return context.topology().statefulSets().stream()
+        .filter(set -> applies(context.observed()) && set.replicas() > 1)
+        .map(
+            set ->
+                ("with OrderedReady, StatefulSet %s could not start its %d pods together on resume;"
+                        + " unset spec.lifecycle.hibernated until each rack has one pod")
+                    .formatted(set.name(), set.replicas()))
+        .toList();
   }
 
   /** Returns the missing pods that are created only once this outdated pod has been restarted. */

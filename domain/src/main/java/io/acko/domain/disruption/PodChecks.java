@@ -5,6 +5,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,25 +141,35 @@ final class PodChecks {
         .isPresent();
   }
 
+  /**
+   * The target counts towards {@code maxIgnorablePods}, together with the ignorable pods of its
+   * rack. With a lower limit the cluster never counts as stable, and other checks wait for that.
+   */
   static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
-    return !context.targetIsDown()
-        ? List.of()
-        : context.targets().stream()
-            .filter(name -> !mayBeIgnored(context, name))
-            .map(
-                name ->
-                    name
-                        + " is not ready and may hold the last replica of some records; fix the pod, or"
-                        + " accept its loss with spec.rackConfig.maxIgnorablePods")
-            .toList();
-  }
-
-  private static boolean mayBeIgnored(SafetyContext context, String name) {
-    return context
-        .topology()
-        .forPod(name)
-        .filter(set -> context.spec().rackConfig().maxIgnorablePods().of(set.replicas()) > 0)
-        .isPresent();
+    List<String> failures = new ArrayList<>();
+    for (String name : context.targetIsDown() ? context.targets() : List.<String>of()) {
+      Optional<RackStatefulSet> set = context.topology().forPod(name);
+      long needed =
+          1
+              + set.stream()
+                  .flatMap(one -> one.pods().stream())
+                  .filter(
+                      pod ->
+                          !pod.equals(name)
+                              && context.isIgnorable(pod)
+                              && !context.isEmptySurplus(pod))
+                  .count();
+      if (set.filter(
+              one -> context.spec().rackConfig().maxIgnorablePods().of(one.replicas()) >= needed)
+          .isEmpty()) {
+        failures.add(
+            name
+                + " is not ready and may hold the last replica of some records; fix the pod, or"
+                + " accept its loss with spec.rackConfig.maxIgnorablePods: "
+                + needed);
+      }
+    }
+    return failures;
   }
 
   static List<String> checkOtherPodsReady(SafetyContext context) {
@@ -170,8 +181,7 @@ final class PodChecks {
       } else if (pod.get().terminating()) {
         failures.add(name + " is terminating");
       } else if (pod.get().isJoining()) {
-        // A broken target can be what keeps the first migration from ending.
-        if (!context.targetIsDown() && !context.targets().contains(name)) {
+        if (!mayStallJoin(context) && !context.targets().contains(name)) {
           failures.add(name + " is still joining the cluster or receiving data");
         }
       } else if (pod.get().server() != ServerContainerState.READY) {
@@ -181,6 +191,16 @@ final class PodChecks {
       }
     }
     return failures;
+  }
+
+  /**
+   * A broken target can be what keeps a node's first migration from ending. Removing a pod without
+   * a server cannot help with that.
+   */
+  private static boolean mayStallJoin(SafetyContext context) {
+    return context.targetIsDown()
+        && (context.targetsReturn()
+            || context.targetPods().anyMatch(pod -> pod.server() != ServerContainerState.ABSENT));
   }
 
   /** Names the user's action for an unready pod that the operator cannot safely repair. */

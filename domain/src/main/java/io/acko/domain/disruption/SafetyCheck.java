@@ -106,6 +106,8 @@ public enum SafetyCheck {
   /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */
   METADATA_PERSISTED(
       "MetadataNotPersisted", PodChecks::checkMetadataPersisted, CheckGroup.HIBERNATION),
+  /** Every StatefulSet can start all its pods together, as a resume requires. */
+  RESUMABLE("ResumeNotPossible", OrderedPodCreation::checkResumable, CheckGroup.EVERY_HIBERNATION),
 
   /** The pods that need no restart are Ready with all their containers. */
   UPDATED_PODS_READY(

@@ -178,11 +178,20 @@ record SafetyContext(
             .filter(
                 one -> one.type() instanceof DisruptionType.Restart && one.pods().containsKey(name))
             .isEmpty()
+        && Optional.ofNullable(operatorState.disruption().lostNodes().get(name))
+            .filter(lost -> lost.restarted() && !isRemovedNext(name))
+            .isEmpty()
         && operatorState
             .disruption()
             .refill()
             .filter(one -> one.isInProgress() && one.pod().equals(name))
             .isEmpty();
+  }
+
+  /** Its removal needs a stable cluster if another pod was repaired since its restart. */
+  private boolean isRemovedNext(String name) {
+    return topology.isSurplus(name)
+        && topology.forPod(name).filter(set -> set.lastPod().equals(name)).isPresent();
   }
 
   /** Returns whether a scale-down will remove the pod and lose no data with it. */

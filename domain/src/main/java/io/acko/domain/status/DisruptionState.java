@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -70,6 +71,16 @@ public record DisruptionState(
   public DisruptionState withLostNodes(Map<String, LostNode> added) {
     TreeMap<String, LostNode> all = new TreeMap<>(added);
     all.putAll(lostNodes);
+    return with(copy -> copy.lostNodes = all);
+  }
+
+  /** Sets {@link LostNode#restarted} for those of the pods that are listed as lost. */
+  public DisruptionState withRestarted(Set<String> pods, boolean restarted) {
+    TreeMap<String, LostNode> all = new TreeMap<>(lostNodes);
+    for (String pod : pods) {
+      all.computeIfPresent(
+          pod, (_, lost) -> new LostNode(lost.pod(), lost.clusterKey(), lost.since(), restarted));
+    }
     return with(copy -> copy.lostNodes = all);
   }
 

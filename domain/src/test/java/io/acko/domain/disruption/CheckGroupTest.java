@@ -53,6 +53,7 @@ class CheckGroupTest {
       REPLICAS_COMPLETE               . x x . . . x . . .
       DATA_PERSISTED                  . . . . . . . . x .
       METADATA_PERSISTED              . . . . . . . . x .
+      RESUMABLE                       . . . . . . . . x x
       UPDATED_PODS_READY              . x . . . . x . . .
       CANARY_APPROVED                 . x x . . . . . . .
       LOSS_HISTORY_KNOWN              . . . x . x . . . .

@@ -202,6 +202,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.NO_EPHEMERAL_DATA,
             SafetyCheck.DATA_PERSISTED,
             SafetyCheck.METADATA_PERSISTED,
+            SafetyCheck.RESUMABLE,
             SafetyCheck.MIN_TWO_NODES,
             SafetyCheck.VOLUMES_EXCLUSIVE,
             SafetyCheck.REPLICAS_COMPLETE,

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.OrderedPodCreation;
@@ -16,6 +17,7 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +38,12 @@ record RollingRestartPlan(
     PodRevisionComparison revisions,
     List<ObservedPod> due) {
 
-  static RollingRestartPlan of(ObservedCluster observed, PersistedOperatorState storedState) {
+  /**
+   * Leaves out surplus pods without data. A replacement could join the cluster and receive records
+   * just before its removal, and would leave no proof that its PVCs are unused.
+   */
+  static RollingRestartPlan of(
+      ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
     RackTopology topology = RackTopology.of(observed);
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
@@ -50,6 +57,10 @@ record RollingRestartPlan(
                 pod ->
                     (!revisions.isCurrent(name) && !dynamic.contains(name))
                         || (!pod.ready() && otherReason(observed, storedState, pod).isPresent()))
+            .filter(
+                _ ->
+                    OrderedPodCreation.holdsUpLaterPod(observed, set, name)
+                        || !DisruptionGuard.isEmptySurplus(observed, storedState, name, now))
             .ifPresent(due::add);
       }
     }

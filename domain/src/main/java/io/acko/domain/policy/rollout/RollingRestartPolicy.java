@@ -27,7 +27,8 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    RollingRestartPlan rollout = RollingRestartPlan.of(context.observed(), context.operatorState());
+    RollingRestartPlan rollout =
+        RollingRestartPlan.of(context.observed(), context.operatorState(), context.now());
     Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
     // Hibernated pods get the new revision when they resume.
     List<ObservedPod> next =

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -115,7 +116,19 @@ final class MemberTracker {
   }
 
   private boolean wasStoppedByOperator(String name, Uid uid) {
-    return running(name, uid).isEmpty() && (isHibernating() || targets(name).anyMatch(uid::equals));
+    return running(name, uid).isEmpty()
+        && (isHibernating() || targets(name).anyMatch(uid::equals))
+        && !isOnLostNode(name, uid);
+  }
+
+  /** Deleting such a pod stops nothing, because no kubelet acts on it. */
+  private boolean isOnLostNode(String name, Uid uid) {
+    return observed
+        .pod(name)
+        .filter(pod -> pod.uid().equals(uid))
+        .flatMap(pod -> NodeOutage.of(observed, pod))
+        .filter(outage -> outage.node().isLost())
+        .isPresent();
   }
 
   private boolean isHibernating() {

@@ -98,6 +98,24 @@ class HibernationPolicyTest {
   }
 
   @Test
+  void orderedStatefulSetWithSeveralPodsBlocksHibernationEvenIfTheSpecHasOne() {
+    JsonObject ordered =
+        Clusters.persistent(2)
+            .document()
+            .overlaidBy(Doc.of("{podSpec: {podManagementPolicy: OrderedReady}}"));
+    JsonObject twoRacks = Doc.of("{rackConfig: {racks: [{id: 1}, {id: 2}]}}");
+    TestCluster cluster =
+        TestCluster.stable(ClusterSpec.read(ordered.with("rackConfig", TestCluster.oneRack())))
+            .withSpec(hibernated(ClusterSpec.read(ordered.overlaidBy(twoRacks))))
+            .replicas("demo-1", 2)
+            .replicas("demo-2", 0);
+
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+    assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).reason())
+        .isEqualTo("ResumeNotPossible");
+  }
+
+  @Test
   void podWithMetadataInItsContainerBlocksHibernation() {
     TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(hibernated(3));
     cluster.pod("demo-0-1").mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));

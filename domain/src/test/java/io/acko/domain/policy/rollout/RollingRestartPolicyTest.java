@@ -669,6 +669,29 @@ class RollingRestartPolicyTest {
   }
 
   @Test
+  void neverIgnoresPodThatRolloutBrokeAfterRepairOfAnotherPod() {
+    JsonObject racks = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
+    TestCluster cluster =
+        TestCluster.stable(
+            ClusterSpec.read(Clusters.persistent(4).document().with("rackConfig", racks)));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+    assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-1-3");
+    cluster.addPod("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);
+    cluster.pod("demo-1-0").down("CrashLoopBackOff");
+    cluster.joined("5EEE");
+    assertThat(firstStep(cluster).target().name()).isEqualTo("demo-1-0");
+    cluster.addPod("demo-1-0", 1, "0");
+    cluster.joined("6FFF");
+    assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
+
+    JsonObject smaller = cluster.spec().document().with("size", JsonValue.of(3));
+    cluster.withUnappliedSpec(ClusterSpec.read(smaller));
+    assertThat(takenWithin(cluster, Duration.ofMinutes(1)))
+        .as("the pod can be scaled down")
+        .containsExactly("demo-1");
+  }
+
+  @Test
   @Tag("F030")
   void statusReportsWaitReasonDuringRollout() {
     TestCluster cluster = changed(3);

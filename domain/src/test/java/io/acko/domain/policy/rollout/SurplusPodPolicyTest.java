@@ -102,6 +102,56 @@ class SurplusPodPolicyTest {
   }
 
   @Test
+  void removedPodCountsTowardsMaxIgnorablePods() {
+    TestCluster cluster = withRevertedScaleUp("ABC", Duration.ofMinutes(2), pvc -> pvc);
+    for (int limit = 0; limit < 2; limit++) {
+      assertThat(scaledTo(ignoring(cluster, limit))).isEmpty();
+      assertThat(cluster.status().phaseReason()).contains("spec.rackConfig.maxIgnorablePods: 2");
+    }
+    assertThat(scaledTo(ignoring(cluster, 2))).containsExactly(4);
+  }
+
+  private static TestCluster ignoring(TestCluster cluster, int pods) {
+    JsonObject racks = JsonObject.EMPTY.with("maxIgnorablePods", JsonValue.of(pods));
+    return cluster.withUnappliedSpec(
+        ClusterSpec.read(cluster.spec().document().with("rackConfig", racks)));
+  }
+
+  @Test
+  void doesNotReplaceOutdatedSurplusPodWhoseRemovalWaits() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    cluster.replicas("demo-0", 4);
+    cluster.addPod("demo-0-3", 0, "0").server(ServerContainerState.ABSENT).unreachable();
+    cluster.withSpec(TestCluster.changed(cluster.spec())).replicas("demo-0", 4);
+    cluster.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "5");
+    for (int i = 0; i < 12; i++) {
+      assertThat(cluster.later(Duration.ofSeconds(5)).reconcile().plan().steps())
+          .noneMatch(step -> step.target().name().equals("demo-0-3"));
+    }
+  }
+
+  @Test
+  void replacesOutdatedSurplusPodThatKeepsAnOrderedStatefulSetFromShrinking() {
+    JsonObject ordered = Doc.of("{podSpec: {podManagementPolicy: OrderedReady}}");
+    ClusterSpec four = ClusterSpec.read(TestCluster.spec(4).document().overlaidBy(ordered));
+    TestCluster cluster = TestCluster.stable(four);
+    cluster.reconcile();
+    cluster.without("demo-0-2").joined("ABC");
+    cluster.addPod("demo-0-2", 0, "0").server(ServerContainerState.ABSENT).unreachable();
+    cluster.reconcile();
+    ClusterSpec two = ClusterSpec.read(four.document().with("size", JsonValue.of(2)));
+    cluster.withSpec(TestCluster.changed(two)).replicas("demo-0", 3);
+    List<String> targets = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      cluster.later(Duration.ofSeconds(5)).reconcile().plan().steps().stream()
+          .filter(WriteStep.Delete.class::isInstance)
+          .forEach(step -> targets.add(step.target().name()));
+    }
+    assertThat(targets).contains("demo-0-2");
+  }
+
+  @Test
   @Tag("B181")
   void removesPendingPodsWhosePvcsWereNeverUsed() {
     Duration later = Duration.ofMinutes(2);
