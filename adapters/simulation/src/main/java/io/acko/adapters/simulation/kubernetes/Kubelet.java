@@ -280,6 +280,13 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   private void markUnreachable(StoredObject pod) {
+    // A replacement that runs on the same node implies that its kubelet is back.
+    if (store
+        .get(pod.key())
+        .filter(now -> !now.uid().equals(pod.uid()) && now.pod().node().equals(pod.pod().node()))
+        .isPresent()) {
+      return;
+    }
     scheduler.markUnreachable(pod.pod().node(), engine.now());
     WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
     store

@@ -16,7 +16,9 @@ import java.util.TreeSet;
 /**
  * Checks that the operator disrupts a ready pod only after the previous one is ready again or
  * permanently removed. Hibernation is exempt. A batch may be as large as the replication factor
- * minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a repair.
+ * minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a repair. An
+ * unscheduled pod without a PVC counts as removed once the spec no longer has it, because its
+ * StatefulSet must remove the later pods first (ADR 0076).
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
@@ -108,7 +110,11 @@ public final class OneDisruptionOracle implements Oracle {
 
   private void take(String pod, String uid) {
     store.list(Kinds.POD).stream()
-        .filter(other -> AvailabilityOracle.awaitsSidecarFix(store, other) || isIgnorable(other))
+        .filter(
+            other ->
+                AvailabilityOracle.awaitsSidecarFix(store, other)
+                    || isIgnorable(other)
+                    || isEmptySurplus(other))
         .forEach(other -> disrupted.remove(other.key().toString()));
     if (disrupted.size() >= maxBatch && !disrupted.containsKey(pod)) {
       violations.report(
@@ -119,6 +125,14 @@ public final class OneDisruptionOracle implements Oracle {
 
   private boolean isIgnorable(StoredObject pod) {
     return ignoresPods && pod.pod().node().isEmpty() && repaired.contains(pod.key().toString());
+  }
+
+  private boolean isEmptySurplus(StoredObject pod) {
+    String name = pod.key().name();
+    return pod.pod().node().isEmpty()
+        && store.list(Kinds.PVC).stream().noneMatch(pvc -> pvc.key().name().endsWith("-" + name))
+        && store.list(Kinds.CLUSTER).stream()
+            .noneMatch(cluster -> new ExpectedState(store, cluster).podNames().contains(name));
   }
 
   private static int batch(JsonObject spec) {

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class Simulation implements OperatorListener {
   private final OracleSet oracles;
   private final RunCoverage coverage = new RunCoverage();
   private long reconciles;
+  private boolean backingOff;
   private List<String> endState = List.of();
   private List<String> lost = List.of();
 
@@ -74,6 +76,11 @@ public final class Simulation implements OperatorListener {
   @Override
   public void onReconcileStart(ClusterKey key) {
     reconciles++;
+  }
+
+  @Override
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
+    backingOff = end.memory().isBackingOff();
   }
 
   private SimulationResult runScenario() {
@@ -151,10 +158,10 @@ public final class Simulation implements OperatorListener {
         || scenario.profile() == Profile.DELETES;
   }
 
-  /** Waits for the next reconcile, so that the status is up to date. */
+  /** Waits for the next reconcile outside a backoff, so that the status is up to date. */
   private void settle() {
     long before = reconciles;
-    env.engine().runUntil(() -> reconciles > before, SETTLING);
+    env.engine().runUntil(() -> reconciles > before && !backingOff, SETTLING);
     env.engine().run(RECONCILE_TIME);
   }
 

@@ -22,7 +22,7 @@ final class StatusFollower {
   private static final Pattern STALE_PVC =
       Pattern.compile("PVC (\\S+) holds stale data[^.]*\\. Delete the PVC");
   private static final Pattern IGNORABLE =
-      Pattern.compile("(spec\\.rackConfig\\.maxIgnorablePods)");
+      Pattern.compile("(?:raising|loss with) (spec\\.rackConfig\\.maxIgnorablePods)");
   private static final Pattern NODE =
       Pattern.compile("provide a Kubernetes node and volumes for ([\\w-]+)");
 
@@ -57,7 +57,7 @@ final class StatusFollower {
     Optional<String> pvc = find(STALE_PVC, text);
     if (pvc.isPresent()) {
       env.user().delete(Kinds.PVC, pvc.get());
-    } else if (ignorablePods < 2 && find(IGNORABLE, text).isPresent()) {
+    } else if (find(IGNORABLE, text).isPresent()) {
       env.user().spec().maxIgnorablePods(++ignorablePods);
       env.user().applySpec();
     } else if (NODE.matcher(text).results().anyMatch(match -> isDesired(match.group(1)))) {
