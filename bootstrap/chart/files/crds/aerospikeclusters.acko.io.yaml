@@ -110,8 +110,7 @@ spec:
                       type: "object"
                     type: "array"
                   users:
-                    description: "Users. At least one must have both the sys-admin\
-                      \ and user-admin roles."
+                    description: "Users and their roles."
                     items:
                       properties:
                         name:

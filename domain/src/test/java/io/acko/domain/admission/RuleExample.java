@@ -43,8 +43,6 @@ public record RuleExample(String rule, boolean valid, String text, AdmissionRequ
           "$BLOCK",
           "storage: {volumes: [{name: d, source: {persistentVolume: {size: 4Gi, volumeMode:"
               + " Block}}, aerospike: {path: /dev/xvda}}]}",
-          "$ADMIN",
-          "{name: admin, secretName: s, roles: [sys-admin, user-admin]}",
           "$LONG",
           "/" + "a".repeat(1100),
           "$RACKS65",

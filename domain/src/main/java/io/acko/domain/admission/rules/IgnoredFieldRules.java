@@ -14,6 +14,13 @@ final class IgnoredFieldRules {
   static final List<ValidationRule> ALL =
       List.of(
           ValidationRule.warning(
+              "acl-on-community",
+              "spec.aerospikeAccessControl",
+              "has no effect: Community Edition has no users or roles, so any client can "
+                  + "read and write",
+              "remove it, and restrict access with spec.networkPolicyConfig",
+              FieldCheck.ifSet()),
+          ValidationRule.warning(
               "field-without-effect",
               "spec.**",
               "'{}' has no effect (the field exists only for compatibility with ACKO)",

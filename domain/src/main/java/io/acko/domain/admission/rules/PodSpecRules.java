@@ -68,7 +68,6 @@ final class PodSpecRules {
                       "podSpec.serviceAccountName",
                       "podSpec.priorityClassName",
                       "podSpec.imagePullSecrets[*].name",
-                      "aerospikeAccessControl.users[*].secretName",
                       "templateRef.name")));
 
   private PodSpecRules() {}

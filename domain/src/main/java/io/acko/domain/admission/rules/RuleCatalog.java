@@ -31,7 +31,6 @@ public final class RuleCatalog {
               ContainerRules.ALL,
               LabelRules.ALL,
               NetworkRules.ALL,
-              AccessControlRules.ALL,
               MonitoringRules.ALL,
               OperationRules.ALL,
               HibernationRules.ALL,
