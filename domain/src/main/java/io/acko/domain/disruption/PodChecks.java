@@ -113,7 +113,7 @@ final class PodChecks {
             .isPresent();
   }
 
-  /** Validation covers the spec, but a pod may run a template of ACKO or of an earlier version. */
+  /** Validation covers the spec, but a pod may run a template of ACKO. */
   static List<String> checkMetadataPersisted(SafetyContext context) {
     List<String> without =
         context.topology().pods().stream()

@@ -47,14 +47,7 @@ public final class ConfigHash {
 
   /** Returns the hash from a pod's annotations. A dynamic change takes precedence over the file. */
   public static String of(Function<String, Optional<String>> annotation, String copied) {
-    boolean changed = dynamicConfigRunId(annotation).isPresent();
+    boolean changed = annotation.apply(ObjectNames.DYNAMIC_CONFIG_RUN_ID).isPresent();
     return of(annotation.apply(ObjectNames.CONFIG_HASH).orElse(""), changed ? "" : copied);
-  }
-
-  /** Returns the container run whose configuration was changed dynamically, if there is one. */
-  public static Optional<String> dynamicConfigRunId(Function<String, Optional<String>> annotation) {
-    return annotation
-        .apply(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
-        .or(() -> annotation.apply(ObjectNames.FORMER_DYNAMIC_CONFIG_RUN_ID));
   }
 }

@@ -52,9 +52,6 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
   /** Pod annotation: the container run whose configuration was changed dynamically. */
   public static final String DYNAMIC_CONFIG_RUN_ID = "acko.io/dynamic-config-run-id";
 
-  /** The former name, still read: ignoring it would restart dynamically configured pods. */
-  public static final String FORMER_DYNAMIC_CONFIG_RUN_ID = "acko.io/settings-changed-in";
-
   /**
    * The annotation that is written to bump the resourceVersion of a cancelled disruption's target
    * (ADR 0047).
@@ -83,9 +80,6 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
 
   /** StatefulSet annotation: the number of replicas before hibernation. */
   public static final String HIBERNATED_REPLICAS = "acko.io/hibernated-replicas";
-
-  /** The former name, still read: ignoring it would make a hibernated cluster's PVCs look stale. */
-  public static final String FORMER_HIBERNATED_REPLICAS = "acko.io/sleeping-pods";
 
   /**
    * Prefix of the annotations that hold the configuration files of a preflight pod, by file name.

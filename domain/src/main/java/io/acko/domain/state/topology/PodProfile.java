@@ -22,9 +22,7 @@ import java.util.Optional;
  * and of its PVCs, so it lasts as long as the data.
  */
 public enum PodProfile {
-  /**
-   * The rack predates the annotation. Its pods get no default that could stop them from running.
-   */
+  /** ACKO created the rack. Its pods get no default that could stop them from running. */
   LEGACY(""),
   /** The spec needs root, or has needed it. */
   ROOT("root"),

@@ -60,9 +60,7 @@ public record RackStatefulSet(
 
   /** Reads the count from the annotation, because the status may have been lost. */
   private static int annotatedReplicas(ObservedObject object) {
-    return number(object, "metadata", "annotations", ObjectNames.HIBERNATED_REPLICAS)
-        .or(() -> number(object, "metadata", "annotations", ObjectNames.FORMER_HIBERNATED_REPLICAS))
-        .orElse(0);
+    return number(object, "metadata", "annotations", ObjectNames.HIBERNATED_REPLICAS).orElse(0);
   }
 
   public String name() {

@@ -108,7 +108,7 @@ public final class PodMapper {
         ContainerStateMapper.of(pod),
         PodProblemMapper.of(pod),
         containerRunId(pod),
-        ConfigHash.dynamicConfigRunId(name -> annotation(pod.getMetadata(), name)));
+        annotation(pod.getMetadata(), ObjectNames.DYNAMIC_CONFIG_RUN_ID));
   }
 
   private static ObservedPod.Readiness readiness(Pod pod) {

@@ -144,7 +144,7 @@ class RestoreTest {
         .contains(OperationState.Stage.COMPLETED);
   }
 
-  /** A cluster of an earlier version has the same objects as one that sets the former default. */
+  /** A cluster from ACKO has the same objects as one that sets ACKO's default. */
   @ParameterizedTest
   @ValueSource(strings = {"demo", UNIQUE})
   void keepsItsDefaultClusterName(String name) {
