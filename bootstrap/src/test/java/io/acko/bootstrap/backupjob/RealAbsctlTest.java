@@ -8,15 +8,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.acko.adapters.testkit.controlplane.ChildProcess;
 import io.acko.adapters.testkit.controlplane.FreePort;
-import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobResult.RestoredNamespace;
+import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.SampleJobs;
-import io.acko.domain.backup.job.StoredBackup;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.status.BackupSummary;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,7 +190,7 @@ class RealAbsctlTest {
     return SampleJobs.backup("nightly", 1, nodes(), info("cluster-stable"), JsonObject.EMPTY);
   }
 
-  private StoredBackup backUp() throws Exception {
+  private BackupSummary backUp() throws Exception {
     JobResult result = run(backup());
     assertThat(result).as("%s", result).isInstanceOf(JobResult.BackedUp.class);
     return ((JobResult.BackedUp) result).backup();
@@ -208,7 +208,7 @@ class RealAbsctlTest {
   void restoresRecordsIndexesAndUdfs(boolean s3) throws Exception {
     destination = s3 ? store.destination("backups", "shop/demo") : SampleJobs.PVC;
     load(1000, Duration.ofDays(1), "* i test items by-n N 1 n N\n* u L one.lua 8 return 1\n");
-    StoredBackup backup = backUp();
+    BackupSummary backup = backUp();
     replaceServer(120);
 
     assertThat(backup.namespaces().getFirst().dataBytes()).isBetween(200_000L, 400_000L);
@@ -239,7 +239,7 @@ class RealAbsctlTest {
   @Test
   void countsExpiredRecords() throws Exception {
     load(100, Duration.ofSeconds(10), "");
-    StoredBackup backup = backUp();
+    BackupSummary backup = backUp();
     replaceServer(120);
 
     await()
@@ -254,7 +254,7 @@ class RealAbsctlTest {
   @Test
   void rejectedRecordsFailTheRestore() throws Exception {
     load(100, Duration.ofDays(1), "");
-    StoredBackup backup = backUp();
+    BackupSummary backup = backUp();
     replaceServer(0);
 
     assertThat(failure(run(new JobTask.Restore(backup.id(), nodes(), false))))

@@ -8,7 +8,6 @@ import io.acko.adapters.testkit.controlplane.FreePort;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.SampleJobs;
-import io.acko.domain.backup.job.StoredBackup;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.spec.BackupDestination;
@@ -92,7 +91,7 @@ abstract class StoreContract {
     return run(SampleJobs.backup(schedule, day, nodes(), SampleJobs.CLUSTER_KEY, spec));
   }
 
-  StoredBackup backUp(String schedule, int day) throws Exception {
+  BackupSummary backUp(String schedule, int day) throws Exception {
     JobResult result = attempt(schedule, day);
     assertThat(result).as("%s", result).isInstanceOf(JobResult.BackedUp.class);
     return ((JobResult.BackedUp) result).backup();
@@ -118,13 +117,15 @@ abstract class StoreContract {
 
   @Test
   void backsUpFindsAndRestores() throws Exception {
-    StoredBackup backup = backUp("nightly", 1);
+    BackupSummary backup = backUp("nightly", 1);
 
     assertThat(backup)
         .isEqualTo(
-            new StoredBackup(
+            new BackupSummary(
                 backup.id(),
+                "",
                 "8.1.1.1",
+                100,
                 13,
                 List.of(
                     new BackupSummary.Namespace("test", 100, 9_000_000_000L),
@@ -228,7 +229,7 @@ abstract class StoreContract {
     write(running + "/owner.shop.nightly", "x");
     BackupId other = backUp("night", 2).id();
     BackupId old = backUp("nightly", 3).id();
-    StoredBackup newest = backUp("nightly", 4);
+    BackupSummary newest = backUp("nightly", 4);
 
     assertThat(run(NEWEST)).isEqualTo(new JobResult.Found(newest));
     assertThat(run(new JobTask.ListBackups("nightly")))

@@ -2,7 +2,6 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
-import io.acko.domain.backup.job.StoredBackup;
 import io.acko.domain.disruption.BackupChecks;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -115,10 +114,10 @@ record BackupPolicy(
   }
 
   private BackupPlan ended(JobResult result) {
-    if (!(result instanceof JobResult.BackedUp(StoredBackup stored))) {
+    if (!(result instanceof JobResult.BackedUp(BackupSummary stored))) {
       return report(job.failed(result));
     }
-    BackupSummary summary = stored.summary(destination());
+    BackupSummary summary = stored.withLocation(destination().url(stored.id()));
     String message = "Backed up " + summary.records() + " records to " + summary.location();
     return report(
         job.succeeded(BackupReason.BACKED_UP, message), backup.status().withBackup(summary));

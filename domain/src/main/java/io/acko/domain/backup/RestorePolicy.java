@@ -2,7 +2,6 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
-import io.acko.domain.backup.job.StoredBackup;
 import io.acko.domain.disruption.BackupChecks;
 import io.acko.domain.disruption.CapacityChecks;
 import io.acko.domain.failure.Failure;
@@ -196,7 +195,7 @@ record RestorePolicy(
 
   private BackupPlan ended(JobResult result) {
     return switch (result) {
-      case JobResult.Found(StoredBackup stored) -> found(stored);
+      case JobResult.Found(BackupSummary stored) -> found(stored);
       case JobResult.NoBackup _ -> report(noBackup());
       case JobResult.Restored restored ->
           observed
@@ -212,9 +211,9 @@ record RestorePolicy(
   }
 
   /** The status keeps the id, so that every attempt restores the same backup. */
-  private BackupPlan found(StoredBackup stored) {
+  private BackupPlan found(BackupSummary stored) {
     return source(restore, observed)
-        .map(source -> stored.summary(source.destination()))
+        .map(source -> stored.withLocation(source.destination().url(stored.id())))
         .map(
             summary ->
                 report(

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * {@code status.backup}: a complete backup in the store, as its manifest describes it.
  *
- * @param location the URL of its directory
+ * @param location the URL of its directory; empty in the result of a Job
  * @param sizeBytes the size of the compressed files
  */
 public record BackupSummary(
@@ -26,5 +26,9 @@ public record BackupSummary(
 
   public BackupSummary {
     namespaces = List.copyOf(namespaces);
+  }
+
+  public BackupSummary withLocation(String url) {
+    return new BackupSummary(id, url, serverVersion, records, sizeBytes, namespaces);
   }
 }

@@ -2,16 +2,17 @@ package io.acko.domain.backup.job;
 
 import io.acko.domain.failure.Failure;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.status.BackupSummary;
 import java.util.List;
 
 /** How a Job ended. */
 public sealed interface JobResult {
 
   /** The files are validated and the manifest is in the store. */
-  record BackedUp(StoredBackup backup) implements JobResult {}
+  record BackedUp(BackupSummary backup) implements JobResult {}
 
   /** The manifest was read. The files have not been verified yet. */
-  record Found(StoredBackup backup) implements JobResult {}
+  record Found(BackupSummary backup) implements JobResult {}
 
   /** The store answered, and it has no complete backup at the destination. */
   record NoBackup() implements JobResult {}

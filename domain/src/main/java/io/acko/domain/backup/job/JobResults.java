@@ -203,17 +203,21 @@ public final class JobResults {
     }
   }
 
-  private static StoredBackup backup(JsonObject report) {
-    return new StoredBackup(
+  private static BackupSummary backup(JsonObject report) {
+    List<BackupSummary.Namespace> namespaces =
+        report.list("namespaces").maps().stream().map(JobResults::namespace).toList();
+    return new BackupSummary(
         BackupId.parse(text(report, "id")).orElseThrow(),
+        /* location= */ "",
         text(report, "serverVersion"),
+        namespaces.stream().mapToLong(BackupSummary.Namespace::records).sum(),
         number(report, "sizeBytes"),
-        report.list("namespaces").maps().stream()
-            .map(
-                one ->
-                    new BackupSummary.Namespace(
-                        text(one, "name"), number(one, "records"), number(one, "dataBytes")))
-            .toList());
+        namespaces);
+  }
+
+  private static BackupSummary.Namespace namespace(JsonObject entry) {
+    return new BackupSummary.Namespace(
+        text(entry, "name"), number(entry, "records"), number(entry, "dataBytes"));
   }
 
   private static JobResult.RestoredNamespace restored(JsonObject one) {
