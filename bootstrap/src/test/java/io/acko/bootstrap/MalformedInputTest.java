@@ -138,6 +138,43 @@ class MalformedInputTest {
         .contains("spec.size\n    " + reported, "1 object: 1 error, 0 warnings");
   }
 
+  /** No rule rejects these values. The last two also cause a warning for the same field. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          circuitBreaker: {failureThreshold: 101}                         | 1 to 100
+          monitoring: {enabled: true, port: 70000}                        | 1 to 65535
+          networkPolicyConfig: {enabled: true, type: calico}              | cilium, kubernetes
+          podService: {serviceType: Headless}                             | ClusterIP, LoadBalancer
+          seedsFinderServices: {loadBalancer: {port: 0}}                  | 1 to 65535
+          seedsFinderServices: {loadBalancer: {externalTrafficPolicy: x}} | Cluster, Local
+          storage: {cleanupThreads: 0}                                    | at least 1
+          overrides: {size: 9}                                            | 1 to 8
+          overrides: {scheduling: {podAntiAffinityLevel: always}}         | none, preferred
+          overrides: {rackConfig: {maxRacksPerNode: -1}}                  | at least 0
+          aerospikeNetworkPolicy: {fabricType: host}                      | hostInternal, pod
+          """)
+  void reportsTheValuesThatTheSchemaAllows(String field, String allowed) {
+    String cluster =
+        """
+        apiVersion: acko.io/v1alpha1
+        kind: AerospikeCluster
+        metadata: {name: x}
+        spec:
+          size: 3
+          templateRef: {name: t}
+          aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory, data-size: 1G}}]}
+          %s
+        """
+            .formatted(field);
+
+    CliRunner.Result result = new CliRunner().withStdin(cluster).run("validate", "-f", "-");
+
+    assertThat(result.out()).contains(allowed, "1 object: 1 error");
+  }
+
   private static String sized(String size) throws IOException {
     return Files.readString(SAMPLE).replaceFirst("\n  size: 3", "\n  size: " + size);
   }

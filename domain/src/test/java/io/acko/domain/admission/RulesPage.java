@@ -19,6 +19,8 @@ final class RulesPage {
       to racks, and rules for templates also apply to `spec.overrides`. Rules for `spec.destination` also apply to
       `spec.source` and `spec.bootstrap.restoreFrom`, and rules for `spec.job` to `spec.bootstrap.job`.
 
+      The API server and `acko validate` also check the types, ranges and allowed values in the CRD schema.
+
       | severity | effect |
       |---|---|
       | error | The webhook denies the change. A reconcile fails permanently. |

@@ -1,7 +1,6 @@
 package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
 
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import java.time.Duration;
@@ -12,16 +11,9 @@ import java.util.stream.Stream;
 /** Validates {@code spec.circuitBreaker}. */
 final class CircuitBreakerRules {
   private static final String BREAKER = "spec.circuitBreaker.";
-  private static final int MAX_FAILURES = 100;
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.error(
-              "breaker-threshold-out-of-range",
-              BREAKER + "failureThreshold",
-              "'{}' is not a valid number of failures",
-              "use 1 to 100, or remove the field",
-              ifNotInRange(1, MAX_FAILURES)),
           ValidationRule.error(
               "breaker-time-malformed",
               BREAKER + "*",

@@ -72,14 +72,9 @@ public record FieldCheck(
     return ifNotOneOf(Arrays.stream(constants).map(apiValue).toList());
   }
 
-  /** Reports a field that is set to anything but an integer in the inclusive range. */
-  public static FieldCheck ifNotInRange(int min, int max) {
-    return ifField(field -> field.isPresent() && !field.isInRange(min, max));
-  }
-
   /** Reports a field that is set to anything but an integer of at least {@code min}. */
   public static FieldCheck ifNotAtLeast(int min) {
-    return ifNotInRange(min, Integer.MAX_VALUE);
+    return ifField(field -> field.isPresent() && !field.isInRange(min, Integer.MAX_VALUE));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifEntry;
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
@@ -23,13 +22,6 @@ final class MonitoringRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.error(
-                  "monitoring-port-out-of-range",
-                  MONITORING + "port",
-                  "'{}' is not a valid port",
-                  "use 1 to 65535 (default: 9145)",
-                  ifNotInRange(0, NetworkRules.MAX_PORT).in(MonitoringRules::enabled, "port"))
-              .forClustersAndTemplates(),
           ValidationRule.error(
               "monitoring-port-taken",
               MONITORING + "port",

@@ -1,8 +1,6 @@
 package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
@@ -11,37 +9,21 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressSource.Origin;
 import io.acko.domain.spec.AccessAddressType;
-import io.acko.domain.spec.NetworkSettings.ServiceType;
 import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Validates access addresses, ports, Services and network policies. */
 final class NetworkRules {
   private static final String ACCESS = "spec.aerospikeNetworkPolicy.";
   private static final String LOAD_BALANCER = "spec.seedsFinderServices.loadBalancer.";
-  private static final Set<String> ADDRESSES =
-      Set.of("pod", "hostInternal", "hostExternal", "configuredIP");
-  static final int MAX_PORT = 65_535;
   private static final BigDecimal MIN_BANDWIDTH = new BigDecimal("1e3");
   private static final BigDecimal MAX_BANDWIDTH = new BigDecimal("1e15");
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.error(
-              "access-type-unknown",
-              ACCESS + "*Type",
-              "'{}' is not a valid address type",
-              "use pod, hostInternal, hostExternal or configuredIP",
-              ifNotOneOf(ADDRESSES)
-                  .in(
-                      input -> input.spec().select("aerospikeNetworkPolicy"),
-                      "accessType",
-                      "alternateAccessType",
-                      "fabricType")),
           ValidationRule.warning(
               "access-address-missing",
               ACCESS + "*Type",
@@ -69,33 +51,6 @@ final class NetworkRules {
               "use 3000, or configure this port in the clients and in "
                   + "seedsFinderServices.loadBalancer.targetPort",
               NetworkRules::unusualPort),
-          ValidationRule.error(
-              "network-policy-type-unknown",
-              "spec.networkPolicyConfig.type",
-              "'{}' is not a valid network policy type",
-              "use kubernetes or cilium",
-              ifNotOneOf(Set.of("kubernetes", "cilium"))),
-          ValidationRule.error(
-              "service-type-unknown",
-              "spec.podService.serviceType",
-              "'{}' is not a valid Service type",
-              "use ClusterIP, NodePort or LoadBalancer",
-              ifNotOneOf(ServiceType.values(), ServiceType::text)),
-          ValidationRule.error(
-              "load-balancer-port",
-              LOAD_BALANCER + "*",
-              "'{}' is not a valid port",
-              "use 1 to 65535 (default: 3000)",
-              ifNotInRange(1, MAX_PORT)
-                  .at(
-                      "seedsFinderServices.loadBalancer.port",
-                      "seedsFinderServices.loadBalancer.targetPort")),
-          ValidationRule.error(
-              "load-balancer-traffic-unknown",
-              LOAD_BALANCER + "externalTrafficPolicy",
-              "'{}' is not a valid traffic policy",
-              "use Cluster or Local",
-              ifNotOneOf(Set.of("Cluster", "Local"))),
           ValidationRule.error(
               "load-balancer-range-malformed",
               LOAD_BALANCER + "loadBalancerSourceRanges[*]",

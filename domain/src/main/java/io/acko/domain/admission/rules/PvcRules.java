@@ -1,7 +1,6 @@
 package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
 import io.acko.domain.spec.ClusterSpec;
@@ -69,13 +68,7 @@ final class PvcRules {
               "the new init or wipe method of volume {} has no effect on existing racks, "
                   + "because their PVC templates are immutable",
               "add new racks to use it",
-              UpdateRules.of(PvcRules::late)),
-          ValidationRule.error(
-              "cleanup-threads-not-positive",
-              "spec.storage.cleanupThreads",
-              "'{}' is not a positive number of threads",
-              "use 1 or more, or remove the field",
-              ifNotAtLeast(1).in(ValidationInput::storages, "cleanupThreads")));
+              UpdateRules.of(PvcRules::late)));
 
   private PvcRules() {}
 

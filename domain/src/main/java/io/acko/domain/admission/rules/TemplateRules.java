@@ -3,11 +3,8 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
 import static io.acko.domain.admission.rules.FieldCheck.ifMissing;
 import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
-import static io.acko.domain.admission.rules.FieldCheck.ifNotInRange;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import java.util.List;
 import java.util.Set;
@@ -16,20 +13,9 @@ import java.util.stream.Stream;
 /** Validates the spec of a template and the template overrides of a cluster. */
 final class TemplateRules {
   private static final String SCHEDULING = "spec.scheduling.";
-  private static final Set<String> LEVELS = Set.of("none", "preferred", "required");
-
-  private static final int MAX_DESCRIPTION_LENGTH = 500;
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.error(
-                  "template-anti-affinity-unknown",
-                  SCHEDULING + "podAntiAffinityLevel",
-                  "'{}' is not a valid anti-affinity level",
-                  "use none, preferred or required",
-                  ifNotOneOf(LEVELS)
-                      .in(ValidationInput::templateContents, "scheduling.podAntiAffinityLevel"))
-              .forClustersAndTemplates(),
           ValidationRule.error(
                   "template-pod-management-unknown",
                   SCHEDULING + "podManagementPolicy",
@@ -37,22 +23,6 @@ final class TemplateRules {
                   "use Parallel or OrderedReady",
                   ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)
                       .in(ValidationInput::templateContents, "scheduling.podManagementPolicy"))
-              .forClustersAndTemplates(),
-          ValidationRule.error(
-                  "template-size-out-of-range",
-                  "spec.size",
-                  "'{}' is not a valid cluster size",
-                  "use 1 to 8",
-                  ifNotInRange(1, ClusterSpec.MAX_SIZE)
-                      .in(ValidationInput::templateContents, "size"))
-              .forClustersAndTemplates(),
-          ValidationRule.error(
-                  "template-racks-per-node-negative",
-                  "spec.rackConfig.maxRacksPerNode",
-                  "'{}' is not a valid number of racks",
-                  "use 0 or more",
-                  ifNotAtLeast(0)
-                      .in(ValidationInput::templateContents, "rackConfig.maxRacksPerNode"))
               .forClustersAndTemplates(),
           ValidationRule.error(
                   "template-storage-size-malformed",
@@ -73,13 +43,6 @@ final class TemplateRules {
                       .in(
                           ValidationInput::templateContents,
                           "aerospikeConfig.network.heartbeat.mode"))
-              .forClustersAndTemplates(),
-          ValidationRule.error(
-                  "template-description-too-long",
-                  "spec.description",
-                  "is too long ({} characters)",
-                  "use at most 500 characters",
-                  TemplateRules::descriptionTooLong)
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "template-local-volume-without-class",
@@ -115,20 +78,6 @@ final class TemplateRules {
               .forTemplates());
 
   private TemplateRules() {}
-
-  private static Stream<RuleMatch> descriptionTooLong(ValidationInput input) {
-    return input
-        .templateContents()
-        .map(content -> content.at("description"))
-        .flatMap(
-            field ->
-                field
-                    .text()
-                    .map(String::length)
-                    .filter(length -> length > MAX_DESCRIPTION_LENGTH)
-                    .map(field::missing)
-                    .stream());
-  }
 
   private static Stream<SpecField> localStorage(ValidationInput input) {
     return input

@@ -17,11 +17,9 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -76,11 +74,18 @@ public final class OfflineValidator {
         add(warnings, false, problems);
       }
     }
-    Set<String> reported = new HashSet<>(problems.stream().map(Problem::path).toList());
-    SchemaValidator.of(definition(kind), given.object()).stream()
-        .filter(violation -> !reported.contains(violation.path()))
-        .map(OfflineValidator::toProblem)
-        .forEach(problems::add);
+    List<SchemaViolation> stored =
+        before.map(object -> SchemaValidator.of(definition(kind), object)).orElse(List.of());
+    for (SchemaViolation violation : SchemaValidator.of(definition(kind), given.object())) {
+      // A warning replaces a violation only if the stored object has that violation too.
+      boolean reported =
+          problems.stream()
+              .filter(problem -> problem.path().equals(violation.path()))
+              .anyMatch(problem -> problem.isError() || stored.contains(violation));
+      if (!reported) {
+        problems.add(toProblem(violation));
+      }
+    }
     problems.sort(Comparator.comparingInt(toProblem -> given.lines().of(toProblem.path())));
     return new ValidationResult(given, problems);
   }
