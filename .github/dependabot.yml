@@ -22,14 +22,6 @@ updates:
     groups:
       actions: {update-types: [minor, patch]}
 
-  # Not the test control plane, whose Kubernetes modules must be replaced together.
-  - package-ecosystem: gomod
-    directory: /adapters/observability/rule-engine
-    schedule: {interval: monthly}
-    cooldown: {default-days: 7}
-    groups:
-      rule-engine: {update-types: [minor, patch]}
-
   - package-ecosystem: pip
     directory: /bootstrap/site
     schedule: {interval: monthly}

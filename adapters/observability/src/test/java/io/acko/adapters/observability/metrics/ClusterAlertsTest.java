@@ -1,19 +1,21 @@
 package io.acko.adapters.observability.metrics;
 
+import static io.acko.adapters.observability.metrics.Promtool.FIRING;
+import static io.acko.adapters.observability.metrics.Promtool.ever;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.metrics.RuleEngine.AlertEvent;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,23 +23,22 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Evaluates the per-cluster PrometheusRule with Prometheus' query engine, on metrics of the
+ * Evaluates the per-cluster PrometheusRule with promtool, on metrics of the
  * exporter and the operator.
  */
 @Tag("integration")
 class ClusterAlertsTest {
   private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
-  private static final String RULES = rules();
+  private static final JsonObject RULES = rules();
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
   private static final Duration LONG = Duration.ofMinutes(60);
 
@@ -75,10 +76,8 @@ class ClusterAlertsTest {
       servers.stream().skip(1).forEach(edit);
     }
 
-    String scrapes() {
-      return Stream.concat(Stream.of(operator), servers.stream())
-          .map(target -> target.lasting(LONG))
-          .collect(Collectors.joining());
+    ScrapeRecording[] all() {
+      return Stream.concat(Stream.of(operator), servers.stream()).toArray(ScrapeRecording[]::new);
     }
   }
 
@@ -109,37 +108,33 @@ class ClusterAlertsTest {
               "AerospikeOperatorCircuitBreakerActive",
               all -> all.operator().with("acko_circuit_breaker_active" + DEMO, since(1, 0))));
 
-  private static RuleEngine engine;
-
-  @BeforeAll
-  static void build() throws IOException, InterruptedException {
-    engine = RuleEngine.built();
-  }
+  @TempDir private Path directory;
 
   static Stream<String> alerts() {
-    return RuleEngine.alertsIn(RULES).stream();
+    return Promtool.rulesIn(RULES).map(rule -> rule.text("alert").orElseThrow());
   }
 
   @ParameterizedTest
   @MethodSource("alerts")
   void eachScenarioFiresOnlyItsAlert(String alert) throws IOException, InterruptedException {
     Consumer<Targets> scenario = Objects.requireNonNull(SCENARIOS.get(alert), "no scenario");
-    for (boolean renaming : List.of(false, true)) {
-      Targets targets = Targets.stable();
-      scenario.accept(targets);
-      assertThat(evaluate(targets, renaming))
-          .isNotEmpty()
-          .allSatisfy(
-              one -> {
-                assertThat(one.alert()).isEqualTo(alert);
-                assertThat(one.firing()).isTrue();
-                assertThat(one.at()).isAfterOrEqualTo(ScrapeRecording.BEGIN.plus(BEGIN));
-                assertThat(one.label("cluster")).isEqualTo("demo");
-                assertThat(one.annotations())
-                    .contains("description=")
-                    .doesNotContain("<no value>", "error expanding", "%!");
-              });
-    }
+    Targets targets = Targets.stable();
+    scenario.accept(targets);
+    int affectedNodes = alert.equals("AerospikeClusterSizeMismatch") ? 3 : 1;
+    long minutesOfProblem = LONG.minus(BEGIN).toMinutes() + 1;
+
+    verify(
+        targets,
+        promtool()
+            .expectOnly(alert, affectedNodes)
+            .expectData("count(ALERTS{alertstate='firing', cluster='demo'}) == " + affectedNodes)
+            .expectEmpty(ever(FIRING + " offset " + minutesOfProblem + "m"))
+            .expectValidAnnotations(alert));
+  }
+
+  @Test
+  void rulesAreValid() throws IOException, InterruptedException {
+    promtool().checkRules();
   }
 
   /** The other exporters still report the full cluster size. */
@@ -147,36 +142,34 @@ class ClusterAlertsTest {
   void unreachableExporterIsNotASizeMismatch() throws IOException, InterruptedException {
     Targets targets = Targets.stable();
     targets.first().up(since(0, 1));
-    assertThat(evaluate(targets, false))
-        .extracting(AlertEvent::alert)
-        .containsExactly("AerospikeNodeDown");
+    promtool().expectOnly("AerospikeNodeDown", 1).expectData(FIRING).verify(targets.all());
   }
 
   @Test
   void foreignNodeFiresSizeMismatch() throws IOException, InterruptedException {
     Targets targets = Targets.stable();
     targets.servers().forEach(one -> one.with("aerospike_node_stats_cluster_size", since(4, 3)));
-    assertThat(evaluate(targets, false))
-        .extracting(AlertEvent::alert)
-        .containsOnly("AerospikeClusterSizeMismatch");
+    promtool().expectOnly("AerospikeClusterSizeMismatch", 3).verify(targets.all());
   }
 
   @Test
   void stableClusterFiresNoAlert() throws IOException, InterruptedException {
     assertThat(alerts()).hasSize(7);
-    assertThat(evaluate(Targets.stable(), false)).isEmpty();
-    assertThat(evaluate(Targets.stable(), true)).isEmpty();
+    verify(Targets.stable(), promtool().expectNoAlert());
+  }
+
+  private Promtool promtool() {
+    return new Promtool(directory, RULES, LONG);
   }
 
   /**
    * Prometheus renames the operator's {@code namespace} label unless {@code honor_labels} is set.
    */
-  private static List<AlertEvent> evaluate(Targets targets, boolean renaming)
+  private static void verify(Targets targets, Promtool test)
       throws IOException, InterruptedException {
-    if (renaming) {
-      targets.operator().renamingLabels();
-    }
-    return engine.evaluate(RULES, targets.scrapes());
+    test.verify(targets.all());
+    targets.operator().renamingLabels();
+    test.verify(targets.all());
   }
 
   /** A target as a ServiceMonitor defines it, with the Service as the job. */
@@ -198,7 +191,7 @@ class ClusterAlertsTest {
   }
 
   /** The PrometheusRule that a reconcile creates. */
-  private static String rules() {
+  private static JsonObject rules() {
     ClusterSpec spec =
         ClusterSpec.read(
             Clusters.specDocument(3)
@@ -213,6 +206,6 @@ class ClusterAlertsTest {
                     new Reading.Unknown<>("not read"),
                     new TreeMap<>()));
     world.reconcile();
-    return JsonPrinter.print(world.observed().object(ref).orElseThrow().body());
+    return world.observed().object(ref).orElseThrow().body().map("spec");
   }
 }

@@ -2,6 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that every dashboard query uses existing metrics and returns data. */
 class DashboardTest {
@@ -20,6 +21,8 @@ class DashboardTest {
 
   /** The panel with this metric shows only problems, so it is empty for a healthy cluster. */
   private static final String PROBLEM_METRIC = "acko_cluster_condition";
+
+  @TempDir private Path directory;
 
   private static List<String> expressions() {
     return EXPRESSION
@@ -38,16 +41,15 @@ class DashboardTest {
     assertThat(queries)
         .hasSizeGreaterThan(20)
         .anySatisfy(one -> assertThat(one).contains(PROBLEM_METRIC));
-    String scrapes = new ScrapeRecording().lasting(Duration.ofMinutes(20));
-    List<Integer> seriesCounts = RuleEngine.built().query(queries, scrapes);
-    assertThat(seriesCounts).hasSameSizeAs(queries);
-    assertThat(
-            IntStream.range(0, queries.size())
-                .filter(
-                    i -> (seriesCounts.get(i) == 0) != queries.get(i).startsWith(PROBLEM_METRIC))
-                .mapToObj(queries::get))
-        .as("queries without data, or that report a problem of a healthy cluster")
-        .isEmpty();
+    Promtool test = new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(20));
+    for (String query : queries) {
+      if (query.startsWith(PROBLEM_METRIC)) {
+        test.expectEmpty(query);
+      } else {
+        test.expectData(query);
+      }
+    }
+    test.verify(new ScrapeRecording());
   }
 
   @Test
@@ -58,11 +60,9 @@ class DashboardTest {
             .filter(one -> one.startsWith(PROBLEM_METRIC))
             .findFirst()
             .orElseThrow();
-    String scrapes =
-        new ScrapeRecording()
-            .withCondition("DynamicConfigDegraded", _ -> 1)
-            .lasting(Duration.ofMinutes(5));
-    assertThat(RuleEngine.built().query(List.of(expression), scrapes)).containsExactly(1);
+    new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(5))
+        .expectData("count(" + expression + ") == 1")
+        .verify(new ScrapeRecording().withCondition("DynamicConfigDegraded", _ -> 1));
   }
 
   @Test

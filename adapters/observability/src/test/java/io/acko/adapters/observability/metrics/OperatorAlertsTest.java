@@ -1,27 +1,31 @@
 package io.acko.adapters.observability.metrics;
 
+import static io.acko.adapters.observability.metrics.Promtool.FIRING;
+import static io.acko.adapters.observability.metrics.Promtool.ever;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.metrics.RuleEngine.AlertEvent;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.Clusters;
+import io.acko.domain.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Evaluates the operator's alerts with Prometheus' query engine. */
+/** Evaluates the operator's alerts with promtool. */
 @Tag("integration")
 class OperatorAlertsTest {
-  private static final String RULES = MonitoringAssets.alerts("acko", "acko-system");
+  private static final JsonObject RULES = rules();
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
   private static final Duration LONG = Duration.ofMinutes(150);
 
@@ -177,15 +181,10 @@ class OperatorAlertsTest {
                   "a trial of an open breaker that succeeds",
                   r -> r.with("acko_circuit_breaker_state" + DEMO, at -> brief(at, 0, 1)))));
 
-  private static RuleEngine engine;
-
-  @BeforeAll
-  static void build() throws IOException, InterruptedException {
-    engine = RuleEngine.built();
-  }
+  @TempDir private Path directory;
 
   static Stream<String> alerts() {
-    return RuleEngine.alertsIn(RULES).stream();
+    return Promtool.rulesIn(RULES).map(rule -> rule.text("alert").orElseThrow());
   }
 
   static Stream<String> harmless() {
@@ -197,26 +196,28 @@ class OperatorAlertsTest {
   void firesDuringTheProblemAndResolvesAfterIt(String alert)
       throws IOException, InterruptedException {
     assertThat(SCENARIOS).as("every alert has a scenario").containsKey(alert);
-    for (UnaryOperator<ScrapeRecording> way :
-        List.<UnaryOperator<ScrapeRecording>>of(r -> r, ScrapeRecording::renamingLabels)) {
-      ScrapeRecording recording = way.apply(SCENARIOS.get(alert).apply(new ScrapeRecording()));
-      List<AlertEvent> events = engine.evaluate(RULES, recording.lasting(LONG));
-      assertThat(events.stream().filter(one -> one.alert().equals(alert)).map(AlertEvent::firing))
-          .as(events.toString())
-          .containsExactly(true, false);
-      assertThat(events).allSatisfy(one -> assertThat(one.alert()).isEqualTo(alert));
-      assertThat(events)
-          .allSatisfy(
-              one -> {
-                assertThat(one.annotations())
-                    .contains("description=", "summary=")
-                    .doesNotContain("%%", "<no value>", "error expanding", "%!");
-                assertThat(one.label("severity")).isIn("critical", "warning", "info");
-                if (one.label("name").equals("demo")) {
-                  assertThat(one.annotations()).contains("data/demo");
-                }
-              });
-    }
+    ScrapeRecording recording = SCENARIOS.get(alert).apply(new ScrapeRecording());
+    Promtool test =
+        after(LONG)
+            .expectOnly(alert, 1)
+            .expectEmpty(FIRING)
+            .expectValidAnnotations(alert)
+            .expectEmpty(
+                ever("ALERTS{alertname='Annotations', name='demo', description!~'.*data/demo.*'}"));
+
+    test.verify(recording);
+    test.verify(recording.renamingLabels());
+  }
+
+  @Test
+  void rulesAreValidAndHaveASeverityAndASummary() throws IOException, InterruptedException {
+    after(Duration.ZERO).checkRules();
+    assertThat(Promtool.rulesIn(RULES))
+        .allSatisfy(
+            rule -> {
+              assertThat(rule.text("labels", "severity")).get().isIn("critical", "warning", "info");
+              assertThat(rule.text("annotations", "summary")).isPresent();
+            });
   }
 
   @ParameterizedTest
@@ -225,10 +226,7 @@ class OperatorAlertsTest {
   @Tag("F142")
   @Tag("F149")
   void normalOperationFiresNoAlert(String what) throws IOException, InterruptedException {
-    assertThat(
-            engine.evaluate(RULES, HARMLESS.get(what).apply(new ScrapeRecording()).lasting(LONG)))
-        .as(what)
-        .isEmpty();
+    after(LONG).expectNoAlert().verify(HARMLESS.get(what).apply(new ScrapeRecording()));
   }
 
   @Test
@@ -238,26 +236,21 @@ class OperatorAlertsTest {
             .with("acko_circuit_breaker_state" + DEMO, 2)
             .with("acko_cluster_as_size" + DEMO, 0);
 
-    assertThat(engine.evaluate(RULES, open.lasting(BEGIN)))
-        .extracting(AlertEvent::alert)
-        .containsExactly("AerospikeCircuitBreakerOpen");
+    after(BEGIN).expectOnly("AerospikeCircuitBreakerOpen", 1).expectData(FIRING).verify(open);
   }
 
   @Test
   void standbyReplicaFiresOnlyWithoutALeader() throws IOException, InterruptedException {
-    String standby =
-        ScrapeRecording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n")
-            .lasting(BEGIN);
+    ScrapeRecording standby =
+        ScrapeRecording.of("job=acko instance=10.0.0.8:8080", "acko_build_info 1\nacko_leader 0\n");
 
-    assertThat(engine.evaluate(RULES, new ScrapeRecording().lasting(BEGIN) + standby)).isEmpty();
-    assertThat(engine.evaluate(RULES, standby))
-        .extracting(AlertEvent::alert)
-        .containsExactly("AerospikeOperatorNoLeader");
+    after(BEGIN).expectNoAlert().verify(new ScrapeRecording(), standby);
+    after(BEGIN).expectOnly("AerospikeOperatorNoLeader", 1).expectData(FIRING).verify(standby);
   }
 
   @Test
   void everyScenarioHasAnAlert() {
-    assertThat(SCENARIOS.keySet()).containsExactlyInAnyOrderElementsOf(RuleEngine.alertsIn(RULES));
+    assertThat(SCENARIOS.keySet()).containsExactlyInAnyOrderElementsOf(alerts().toList());
   }
 
   @Test
@@ -266,28 +259,36 @@ class OperatorAlertsTest {
         new ScrapeRecording()
             .with("acko_\\w+" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 2 : Double.NaN)
             .with("acko_cluster_phase" + DEMO, at -> at.compareTo(BEGIN) < 0 ? 10 : Double.NaN);
-    List<AlertEvent> events = engine.evaluate(RULES, gone.lasting(LONG));
-    assertThat(events.stream().filter(AlertEvent::firing).map(AlertEvent::alert).distinct())
-        .isNotEmpty()
-        .allSatisfy(
-            alert ->
-                assertThat(events.stream().filter(one -> one.alert().equals(alert)))
-                    .anySatisfy(one -> assertThat(one.firing()).isFalse()));
+
+    after(LONG).expectData(ever(FIRING)).expectEmpty(FIRING).verify(gone);
   }
 
   @Test
   void oneDayCertificateFiresOnlyInItsLastHours() throws IOException, InterruptedException {
-    assertThat(engine.evaluate(RULES, oneDayCertificateExpiringIn(Duration.ofHours(8)))).isEmpty();
-    assertThat(engine.evaluate(RULES, oneDayCertificateExpiringIn(Duration.ofHours(3))))
-        .extracting(AlertEvent::alert)
-        .containsExactly("AerospikeOperatorWebhookCertificateExpiring");
+    after(LONG).expectNoAlert().verify(oneDayCertificateExpiringIn(Duration.ofHours(8)));
+    after(LONG)
+        .expectOnly("AerospikeOperatorWebhookCertificateExpiring", 1)
+        .expectData(FIRING)
+        .verify(oneDayCertificateExpiringIn(Duration.ofHours(3)));
   }
 
-  private static String oneDayCertificateExpiringIn(Duration left) {
+  private Promtool after(Duration time) {
+    return new Promtool(directory, RULES, time);
+  }
+
+  private static JsonObject rules() {
+    try {
+      String text = MonitoringAssets.alerts("acko", "acko-system");
+      return YamlCodec.read("alerts.yaml", text).getFirst().object().map("spec");
+    } catch (InvalidYamlException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static ScrapeRecording oneDayCertificateExpiringIn(Duration left) {
     return new ScrapeRecording()
         .with("acko_webhook_certificate_lifetime_seconds", 86_400)
-        .with("acko_webhook_certificate_expiry_timestamp_seconds", in(left))
-        .lasting(LONG);
+        .with("acko_webhook_certificate_expiry_timestamp_seconds", in(left));
   }
 
   private static boolean inside(Duration at) {

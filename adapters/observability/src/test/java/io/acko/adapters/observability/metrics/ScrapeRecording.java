@@ -1,17 +1,21 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Recorded scrapes of an operator that manages a stable three-node cluster. A scenario overrides
@@ -20,36 +24,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScrapeRecording {
   static final Duration SCRAPE_INTERVAL = Duration.ofMinutes(1);
+  static final Instant BEGIN = Clusters.NOON.plus(SCRAPE_INTERVAL.multipliedBy(5));
+  private static final int SCRAPES = 151;
 
   /** Recorded once and shared by all scenarios. */
-  private static final List<String> SCRAPES = record(Duration.ofMinutes(150));
+  private static final Map<String, double[]> OPERATOR = record(new OperatorMetricsFixture()::next);
 
-  static final Instant BEGIN = Clusters.NOON.plus(SCRAPE_INTERVAL.multipliedBy(5));
+  /** The value of each series in each scrape; NaN where it is absent. */
+  private final Map<String, double[]> series;
 
-  private final List<String> scrapes;
-  private final String target;
-  private final List<Edit> edits = new ArrayList<>();
-  private final Map<ConditionType, ToDoubleFunction<Duration>> conditions =
-      new EnumMap<>(ConditionType.class);
-  private boolean honoursLabels = true;
-  private ToDoubleFunction<Duration> up = _ -> 1;
-
-  /** Overrides the values of matching series; NaN removes them. */
-  private record Edit(Pattern line, ToDoubleFunction<Duration> value) {}
+  private final List<String> targetLabels;
+  private double[] up = sample(_ -> 1);
 
   /** Creates a recording of the operator. */
   ScrapeRecording() {
-    this(SCRAPES, "job=acko instance=10.0.0.7:8080");
+    this(OPERATOR, "job=acko instance=10.0.0.7:8080");
   }
 
-  private ScrapeRecording(List<String> scrapes, String target) {
-    this.scrapes = scrapes;
-    this.target = target;
+  private ScrapeRecording(Map<String, double[]> series, String target) {
+    this.series = new TreeMap<>(series);
+    this.targetLabels = new ArrayList<>(List.of(target.split(" ")));
   }
 
   /** Creates a recording of a target with these labels that always returns the same scrape. */
   static ScrapeRecording of(String target, String scrape) {
-    return new ScrapeRecording(Collections.nCopies(SCRAPES.size(), scrape), target);
+    return new ScrapeRecording(record(() -> scrape), target);
   }
 
   /**
@@ -57,13 +56,22 @@ final class ScrapeRecording {
    * them.
    */
   ScrapeRecording with(String line, ToDoubleFunction<Duration> value) {
-    edits.add(new Edit(Pattern.compile(line), value));
+    Pattern pattern = Pattern.compile(line);
+    List<String> names =
+        series.keySet().stream().filter(name -> pattern.matcher(name).lookingAt()).toList();
+    if (names.isEmpty()) {
+      throw new IllegalArgumentException("no series matches " + line);
+    }
+    names.forEach(name -> series.put(name, sample(value)));
     return this;
   }
 
   /** Adds a condition that a healthy cluster does not have; NaN leaves it absent. */
   ScrapeRecording withCondition(String type, ToDoubleFunction<Duration> value) {
-    conditions.put(ConditionType.of(type).orElseThrow(), value);
+    series.put(
+        "%s{name=\"demo\",namespace=\"data\",type=\"%s\"}"
+            .formatted(Metric.CONDITION.text(), ConditionType.of(type).orElseThrow().text()),
+        sample(value));
     return this;
   }
 
@@ -73,77 +81,66 @@ final class ScrapeRecording {
 
   /** Simulates {@code honor_labels: false}. */
   ScrapeRecording renamingLabels() {
-    honoursLabels = false;
+    targetLabels.add("namespace=acko-system");
     return this;
   }
 
   /** Sets whether scrapes succeed (1) or fail (0). */
   ScrapeRecording up(ToDoubleFunction<Duration> is) {
-    up = is;
+    up = sample(is);
     return this;
   }
 
-  /** Returns the scrapes of this period as input for the rule engine. */
-  String lasting(Duration time) {
-    StringBuilder all = new StringBuilder();
-    for (int i = 0; i <= time.dividedBy(SCRAPE_INTERVAL); i++) {
-      Duration since = SCRAPE_INTERVAL.multipliedBy(i);
-      int succeeds = (int) up.applyAsDouble(since);
-      all.append("@scrape ")
-          .append(BEGIN.plus(since).getEpochSecond())
-          .append(' ')
-          .append(succeeds)
-          .append(' ')
-          .append(target)
-          .append(honoursLabels ? "" : " namespace=acko-system")
-          .append('\n');
-      if (succeeds == 1) {
-        all.append(edited(scrapes.get(i), since));
-        conditions.forEach(
-            (type, value) -> {
-              if (!Double.isNaN(value.applyAsDouble(since))) {
-                all.append(
-                    "%s{name=\"demo\",namespace=\"data\",type=\"%s\"} %s\n"
-                        .formatted(
-                            Metric.CONDITION.text(), type.text(), value.applyAsDouble(since)));
-              }
-            });
-      }
-    }
-    return all.toString();
+  /** Returns these metrics and {@code up} as the {@code input_series} of a promtool test. */
+  List<JsonObject> inputSeries(Set<String> metrics) {
+    List<JsonObject> input = new ArrayList<>();
+    input.add(stored("up", i -> up[i]));
+    series.forEach(
+        (name, values) -> {
+          if (metrics.contains(name.split("\\{", 2)[0])) {
+            input.add(stored(name, i -> up[i] == 1 ? values[i] : Double.NaN));
+          }
+        });
+    return input;
   }
 
-  private String edited(String text, Duration since) {
-    StringBuilder all = new StringBuilder();
-    int[] used = new int[edits.size()];
-    for (String line : text.lines().toList()) {
-      String result = line;
-      for (int i = 0; i < edits.size(); i++) {
-        if (!line.startsWith("#") && edits.get(i).line().matcher(line).lookingAt()) {
-          used[i]++;
-          result = changed(line, edits.get(i).value().applyAsDouble(since));
-        }
-      }
-      all.append(result == null ? "" : result + "\n");
-    }
-    for (int i = 0; i < used.length; i++) {
-      if (used[i] == 0) {
-        throw new IllegalArgumentException("no series matches " + edits.get(i).line());
-      }
-    }
-    return all.toString();
+  private JsonObject stored(String name, IntToDoubleFunction valueOfScrape) {
+    String values =
+        IntStream.range(0, SCRAPES)
+            .mapToDouble(valueOfScrape)
+            .mapToObj(value -> Double.isNaN(value) ? "stale" : String.valueOf(value))
+            .collect(Collectors.joining(" "));
+    return JsonObject.ofTexts(Map.of("series", withTargetLabels(name), "values", values));
   }
 
-  private static @Nullable String changed(String line, double value) {
-    return Double.isNaN(value) ? null : line.substring(0, line.lastIndexOf(' ') + 1) + value;
+  /** Like Prometheus, renames a scraped label that the target also has. */
+  private String withTargetLabels(String name) {
+    String result = name.contains("{") ? name : name + "{}";
+    for (String label : targetLabels) {
+      String[] pair = label.split("=", 2);
+      result = result.replaceFirst("(?<=[{,])" + pair[0] + "=", "exported_$0");
+      result = result.replaceFirst("\\{", "{%s=\"%s\",".formatted(pair[0], pair[1]));
+    }
+    return result;
   }
 
-  private static List<String> record(Duration time) {
-    OperatorMetricsFixture source = new OperatorMetricsFixture();
-    List<String> scrapes = new ArrayList<>();
-    for (int i = 0; i <= time.dividedBy(SCRAPE_INTERVAL); i++) {
-      scrapes.add(source.next());
+  private static double[] sample(ToDoubleFunction<Duration> value) {
+    return IntStream.range(0, SCRAPES)
+        .mapToObj(SCRAPE_INTERVAL::multipliedBy)
+        .mapToDouble(value)
+        .toArray();
+  }
+
+  private static Map<String, double[]> record(Supplier<String> scrape) {
+    Map<String, double[]> series = new TreeMap<>();
+    for (int i = 0; i < SCRAPES; i++) {
+      for (String line : scrape.get().lines().filter(text -> !text.startsWith("#")).toList()) {
+        int space = line.lastIndexOf(' ');
+        double[] values =
+            series.computeIfAbsent(line.substring(0, space), _ -> sample(_ -> Double.NaN));
+        values[i] = Double.parseDouble(line.substring(space + 1));
+      }
     }
-    return scrapes;
+    return series;
   }
 }
