@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.interactions.Actions;
 
 /** Checks the site that {@code bootstrap/site/build} has built, and that script's own checks. */
 @Tag("integration")
@@ -42,7 +43,7 @@ class SiteTest {
   private record Build(int exitCode, String output) {}
 
   @BeforeAll
-  static void serve() throws IOException, InterruptedException {
+  static void serve() throws IOException {
     String missing = "the site is not built: run bootstrap/site/build";
     assumeTrue(Files.exists(SITE) || Boolean.getBoolean("control-plane.required"), missing);
     assertThat(SITE).as(missing).exists();
@@ -55,9 +56,9 @@ class SiteTest {
   }
 
   @AfterAll
-  static void stop() throws IOException {
+  static void stop() {
     if (browser != null) {
-      browser.close();
+      browser.quit();
     }
     if (server != null) {
       server.stop(0);
@@ -79,7 +80,7 @@ class SiteTest {
   }
 
   @Test
-  void searchFindsPagesAndFields() throws Exception {
+  void searchFindsPagesAndFields() {
     search("circuit breaker", "guide/circuit-breaker/");
     search("cleanupThreads", "reference/api/aerospikecluster/");
   }
@@ -103,7 +104,7 @@ class SiteTest {
   }
 
   @Test
-  void wideTablesDoNotWidenThePageOnPhone() throws Exception {
+  void wideTablesDoNotWidenThePageOnPhone() {
     open("reference/api/aerospikebackup/", 390);
 
     awaitTrue("document.documentElement.scrollWidth <= 390");
@@ -171,13 +172,13 @@ class SiteTest {
     return DocPages.read(page).split("<pre class=\"mermaid\"", -1).length - 1;
   }
 
-  private static void open(String page, int width) throws Exception {
+  private static void open(String page, int width) {
     browser.emulate(width, false);
-    browser.visit(home.resolve(page));
+    browser.get(home.resolve(page).toString());
   }
 
   /** Clicks a visible link, and waits for the page with the given heading. */
-  private static void follow(String area, String link, String heading) throws Exception {
+  private static void follow(String area, String link, String heading) {
     browser.run(
         """
         [...document.querySelectorAll('%s a')]
@@ -189,20 +190,20 @@ class SiteTest {
             .formatted(heading));
   }
 
-  private static void search(String query, String result) throws Exception {
+  private static void search(String query, String result) {
     open("guide/racks/", 1280);
     awaitTrue(SEARCH_DIALOG + "?.querySelector('input')");
     browser.run("document.querySelector('.md-search__button').click()");
     awaitTrue(SEARCH_DIALOG + ".activeElement?.tagName == 'INPUT'");
 
-    browser.type(query);
+    new Actions(browser).sendKeys(query).perform();
 
     awaitTrue(SEARCH_DIALOG + ".querySelector('a[href*=\"" + result + "\"]')");
     assertSelfContained();
   }
 
   /** Asserts that the page has logged no error and has requested nothing from another host. */
-  private static void assertSelfContained() throws Exception {
+  private static void assertSelfContained() {
     String requests =
         browser.run("return performance.getEntriesByType('resource').map(r => r.name).join(' ')");
     assertThat(requests.split(" ")).allSatisfy(url -> assertThat(url).startsWith(home.toString()));

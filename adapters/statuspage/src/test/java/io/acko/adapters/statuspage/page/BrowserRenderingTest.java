@@ -68,15 +68,15 @@ class BrowserRenderingTest {
   private URI page;
 
   @BeforeAll
-  static void openIt() throws IOException, InterruptedException {
+  static void openIt() {
     browser = Browser.open();
     board = OverviewPage.render(SimulatedClusters.inEveryState().overview());
   }
 
   @AfterAll
-  static void closeIt() throws IOException {
+  static void closeIt() {
     if (browser != null) {
-      browser.close();
+      browser.quit();
     }
   }
 
@@ -136,7 +136,7 @@ class BrowserRenderingTest {
   }
 
   private static void screenshot(URI where, Path file) throws Exception {
-    browser.visit(where);
+    browser.get(where.toString());
     browser.run("document.documentElement.style.scrollbarWidth = 'none'");
     browser.screenshot(file, false);
   }
@@ -145,7 +145,7 @@ class BrowserRenderingTest {
     for (int width : widths) {
       for (boolean dark : new boolean[] {false, true}) {
         browser.emulate(width, dark);
-        browser.visit(where);
+        browser.get(where.toString());
         browser.run("document.querySelectorAll('details').forEach(one => one.open = true)");
         String look = name + "-" + width + (dark ? "-dark" : "-light");
         keep(look);
@@ -158,7 +158,7 @@ class BrowserRenderingTest {
     }
   }
 
-  private static void keep(String look) throws IOException, InterruptedException {
+  private static void keep(String look) throws IOException {
     String pictures = System.getProperty("pictures", "");
     if (!pictures.isEmpty()) {
       browser.screenshot(Files.createDirectories(Path.of(pictures)).resolve(look + ".png"), true);
@@ -166,9 +166,9 @@ class BrowserRenderingTest {
   }
 
   @Test
-  void refreshesAutomaticallyAndKeepsDetailsOpen() throws Exception {
+  void refreshesAutomaticallyAndKeepsDetailsOpen() {
     browser.emulate(1280, false);
-    browser.visit(page);
+    browser.get(page.toString());
     browser.run("document.querySelector('details').open = true");
 
     shown = board.replace("action required", "updated content");
@@ -181,9 +181,9 @@ class BrowserRenderingTest {
   }
 
   @Test
-  void keepsContentAndWarnsWhenOperatorIsDown() throws Exception {
+  void keepsContentAndWarnsWhenOperatorIsDown() {
     browser.emulate(1280, false);
-    browser.visit(page);
+    browser.get(page.toString());
     assertThat(browser.run("return document.body.innerText"))
         .doesNotContain("operator is not responding");
 

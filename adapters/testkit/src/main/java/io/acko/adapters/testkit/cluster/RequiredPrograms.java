@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Checks for external programs on the PATH. */
 public final class RequiredPrograms {
@@ -14,7 +15,7 @@ public final class RequiredPrograms {
    * Skips the test if none of the programs is found, or fails it if a control plane is required.
    */
   public static void need(String otherwise, String... programs) {
-    if (!Arrays.stream(programs).allMatch(RequiredPrograms::isThere)) {
+    if (!Arrays.stream(programs).allMatch(program -> find(program).isPresent())) {
       String lacking = String.join(" or ", programs) + " is missing: " + otherwise;
       System.err.println(lacking);
       if (Boolean.getBoolean("control-plane.required")) {
@@ -24,8 +25,11 @@ public final class RequiredPrograms {
     }
   }
 
-  private static boolean isThere(String program) {
+  /** Returns the location of a program on the PATH. */
+  public static Optional<Path> find(String program) {
     return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        .map(folder -> Path.of(folder, program))
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 }
