@@ -52,11 +52,16 @@ final class VolumeInitScript {
       header=$((8 * 1024 * 1024))
 
       # is_used PATH: a directory has this pod's marker, a device the magic number of Aerospike.
+      # Returns 1 if it does not, and 2 if it cannot be read.
       is_used() {
+        local found
         if [ -d "$1" ]; then
-          [ "$(cat "$1/$marker" 2>/dev/null)" = "$owner" ]
+          found=$(cat "$1/$marker" 2>/dev/null) ||
+            [[ $(LC_ALL=C cat "$1/$marker" 2>&1) == *"$marker"*'No such file'* ]] || return 2
+          [ "$found" = "$owner" ]
         else
-          [ "$(od -An -tx8 -N8 "$1" 2>/dev/null)" = " 4349747275730322" ]
+          found=$(od -An -tx8 -N8 "$1" 2>/dev/null) || return 2
+          [ "$found" = " 4349747275730322" ]
         fi
       }
 
@@ -77,9 +82,14 @@ final class VolumeInitScript {
       empty() {
         local path=$volumes/$1
         [ -e "$path" ] || fail "volume $1 is not mounted"
-        if [[ $2 == *,unlessUsed ]] && is_used "$path"; then
-          say "$1: kept, because a server may have started on it without the operator"
-          return
+        if [[ $2 == *,unlessUsed ]]; then
+          local result=0
+          is_used "$path" || result=$?
+          [ "$result" != 2 ] || fail "volume $1 cannot be read and may hold records, so it is not erased"
+          if [ "$result" = 0 ]; then
+            say "$1: kept, because a server may have started on it without the operator"
+            return
+          fi
         fi
         set -- "$1" "${2%,unlessUsed}"
         say "$1: $2"

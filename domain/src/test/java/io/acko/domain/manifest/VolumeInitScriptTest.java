@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -82,9 +83,7 @@ class VolumeInitScriptTest {
   void waitsOnUnknownCommand(String text) throws IOException, InterruptedException {
     order(text);
     for (String task : new String[] {"prepare", "wait"}) {
-      Process process = start(task);
-      assertThat(process.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
-      process.destroyForcibly().waitFor();
+      assertThat(runUntilItWaits(task)).isEqualTo(WAITS);
     }
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
@@ -246,6 +245,40 @@ class VolumeInitScriptTest {
   }
 
   @Test
+  void guardedCommandErasesDirectoryWithoutMarker() throws IOException, InterruptedException {
+    order("prepare 1 data=deleteFiles,unlessUsed");
+
+    assertThat(run("prepare").code()).isZero();
+    assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cat", "od"})
+  void guardedCommandKeepsVolumeThatCannotBeRead(String reader)
+      throws IOException, InterruptedException {
+    usedByListedPod();
+    replaceProgram(reader, "echo 'Input/output error' >&2; return 1");
+    order("prepare 1 data=deleteFiles,unlessUsed raw=dd,unlessUsed");
+
+    Ended ended = run("prepare");
+
+    assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
+    assertThat(firstOne("raw")).isZero();
+    assertThat(ended.code()).isNotZero();
+    assertThat(ended.output()).contains("cannot be read");
+  }
+
+  @Test
+  void warningOnStandardErrorDoesNotHideTheMarker() throws IOException, InterruptedException {
+    usedByListedPod();
+    replaceProgram("cat", "echo warning >&2; command cat \"$@\"");
+    order("prepare 1 data=deleteFiles,unlessUsed");
+
+    assertThat(run("prepare").code()).isZero();
+    assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
+  }
+
+  @Test
   void unguardedCommandErasesUsedVolumes() throws IOException, InterruptedException {
     usedByListedPod();
     order("prepare 1 data=deleteFiles raw=dd");
@@ -265,6 +298,12 @@ class VolumeInitScriptTest {
     order("start");
     run("prepare");
     order("");
+  }
+
+  private void replaceProgram(String name, String commands) throws IOException {
+    write("functions", name + "() { " + commands + "; }");
+    environment = new HashMap<>(environment);
+    environment.put("BASH_ENV", directory + "/functions");
   }
 
   private int runUntilItWaits(String task) throws IOException, InterruptedException {
