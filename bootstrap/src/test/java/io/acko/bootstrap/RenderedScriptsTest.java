@@ -13,11 +13,13 @@ import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs ShellCheck on every script in the objects that the operator creates. */
-@Tag("integration")
+@Tag("full")
 class RenderedScriptsTest {
   /** Enables every optional container. */
   private static final String SPEC =
@@ -87,7 +89,9 @@ class RenderedScriptsTest {
   void scriptsPassShellCheck() throws IOException, InterruptedException {
     RequiredPrograms.need("the pod and Job scripts ARE NOT CHECKED", "shellcheck");
     objects().forEach(object -> collectScripts("", object));
-    assertThat(scripts.values()).as("scripts of pods (8) and Jobs (9)").hasSizeGreaterThanOrEqualTo(17);
+    assertThat(scripts.values())
+        .as("scripts of pods (8) and Jobs (9)")
+        .hasSizeGreaterThanOrEqualTo(17);
 
     List<String> findings = shellCheck();
 
@@ -104,7 +108,10 @@ class RenderedScriptsTest {
     ObservedCluster cluster = TestCluster.stable(spec).observed();
     List<JsonObject> objects = new ArrayList<>();
     cluster.objects().values().forEach(object -> objects.add(object.body()));
-    objects.add(PreflightPodManifest.of(cluster, spec.racks().getFirst()).body());
+    Rack rack = spec.racks().getFirst();
+    objects.add(
+        PreflightPodManifest.of(cluster.resource(), rack, DefaultSecurityContext.of(cluster, rack))
+            .body());
     for (BackupDestination store : List.of(SampleJobs.S3, SampleJobs.PVC)) {
       for (JobTask task : SampleJobs.tasks()) {
         objects.add(JobManifest.of(SampleJobs.job(store, BackupJobSettings.DEFAULT, task)));

@@ -26,7 +26,9 @@ import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -59,6 +61,9 @@ import java.util.TreeSet;
 /** A small mutable cluster in which a test controls every observed value. */
 public final class TestCluster {
   public static final String KEY = "5EED";
+
+  private static final ReconcilePlanner PLANNER =
+      new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
 
   /** The state of one pod. */
   public static final class Pod {
@@ -330,6 +335,7 @@ public final class TestCluster {
   private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
   private List<BackupResource> backups = List.of();
   private Instant now = Clusters.NOON;
+  private ComputationCache cache = new ComputationCache();
   private Optional<ReconcileResult> lastResult = Optional.empty();
 
   private TestCluster(ClusterSpec spec) {
@@ -527,6 +533,7 @@ public final class TestCluster {
     copy.withUnwatched = withUnwatched;
     copy.backups = backups;
     copy.now = now;
+    copy.cache = cache;
     return copy;
   }
 
@@ -535,10 +542,9 @@ public final class TestCluster {
     ObservedCluster bare =
         ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
     List<WriteStep> steps =
-        new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT)
-            .plan(withPassedPreflights(bare), Clusters.NOON).plan().steps().stream()
-                .filter(step -> !isBudgetThatIsThere(step))
-                .toList();
+        plan(withPassedPreflights(bare), Clusters.NOON).plan().steps().stream()
+            .filter(step -> !isBudgetThatIsThere(step))
+            .toList();
     objects = Clusters.after(bare, steps).objects();
   }
 
@@ -652,23 +658,29 @@ public final class TestCluster {
 
   /** Runs one reconcile in which every step has this outcome. */
   public ReconcileDecision reconcile(StepOutcome outcome) {
-    ReconcilePlanner operator = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
-    ReconcileDecision decision = operator.plan(observed(), now);
+    ObservedCluster observed = observed();
+    ReconcileDecision decision = plan(observed, now);
     List<StepOutcome> outcomes =
         decision.plan().steps().stream().limit(1).map(_ -> outcome).toList();
     if (outcome instanceof StepOutcome.Done) {
       outcomes = decision.plan().steps().stream().map(_ -> outcome).toList();
     }
     if (outcome instanceof StepOutcome.Done) {
-      objects = Clusters.after(observed(), decision.plan().steps()).objects();
+      objects = Clusters.after(observed, decision.plan().steps()).objects();
       // Applying a StatefulSet also sets its replica count.
       decision.plan().steps().stream()
           .filter(WriteStep.Apply.class::isInstance)
           .forEach(step -> replicas.remove(step.target().name()));
     }
-    lastResult = Optional.of(operator.complete(decision, outcomes, now));
+    lastResult = Optional.of(PLANNER.complete(decision, outcomes, now));
     lastResult.get().status().ifPresent(this::status);
     return decision;
+  }
+
+  /** Reuses the validation and the manifests of the previous plan, as the operator does. */
+  private ReconcileDecision plan(ObservedCluster observed, Instant time) {
+    cache = cache.next();
+    return PLANNER.plan(observed, time, cache, WriteRetries.NONE);
   }
 
   /** Returns the result of the last reconcile. */
@@ -714,7 +726,7 @@ public final class TestCluster {
   /** The preflight of a valid spec passes at once, unless a test replaces these pods. */
   public static ObservedCluster withPassedPreflights(ObservedCluster view) {
     return view.withPreflightPods(
-        Preflight.of(view).stream()
+        Preflight.of(view, new ComputationCache()).stream()
             .filter(_ -> ValidatedSpec.of(view.resource()).errors(true).isEmpty())
             .map(one -> TestPod.named(one.name()).build())
             .toList());

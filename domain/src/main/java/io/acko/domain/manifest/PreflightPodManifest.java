@@ -12,7 +12,6 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
@@ -70,9 +69,9 @@ public final class PreflightPodManifest {
   private final ServerConfig config;
   private final List<Volume> replaced;
 
-  private PreflightPodManifest(ObservedCluster observed, Rack rack) {
-    this.owner = observed.resource();
-    this.security = DefaultSecurityContext.of(observed, rack);
+  private PreflightPodManifest(ClusterResource owner, Rack rack, DefaultSecurityContext security) {
+    this.owner = owner;
+    this.security = security;
     this.rack = rack;
     this.config = ServerConfig.of(owner.spec(), rack);
     this.replaced =
@@ -84,8 +83,8 @@ public final class PreflightPodManifest {
   }
 
   /** The desired pod. The spec must be valid. */
-  public static Manifest of(ObservedCluster observed, Rack rack) {
-    return new PreflightPodManifest(observed, rack).build();
+  public static Manifest of(ClusterResource owner, Rack rack, DefaultSecurityContext security) {
+    return new PreflightPodManifest(owner, rack, security).build();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ConfigMapManifest;
 import io.acko.domain.manifest.DefaultSecurityContext;
+import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
@@ -71,6 +72,15 @@ public sealed interface Computation<T> {
     public Manifest compute() {
       return StatefulSetManifest.of(
           owner, rack, replicas, annotations, mark, security, claimTemplates);
+    }
+  }
+
+  /** Builds the preflight pod of a rack. */
+  record PreflightPod(ClusterResource owner, Rack rack, DefaultSecurityContext security)
+      implements Computation<Manifest> {
+    @Override
+    public Manifest compute() {
+      return PreflightPodManifest.of(owner, rack, security);
     }
   }
 

@@ -224,7 +224,11 @@ class PodTemplateTest {
   private static JsonObject preflight(boolean openShift) {
     ClusterSpec spec = spec(EVERY_CONTAINER);
     ObservedCluster observed = Clusters.bare(Clusters.resource(spec)).withOpenShift(openShift);
-    return PreflightPodManifest.of(observed, spec.racks().getFirst()).body().map("spec");
+    Rack rack = spec.racks().getFirst();
+    return PreflightPodManifest.of(
+            observed.resource(), rack, DefaultSecurityContext.of(observed, rack))
+        .body()
+        .map("spec");
   }
 
   private static List<JsonObject> containers(JsonObject pod) {

@@ -7,6 +7,7 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -16,6 +17,8 @@ import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.policy.Computation;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
@@ -46,7 +49,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
   public static final String FAILED = "Preflight failed, change not applied: ";
 
   /** Returns the preflights that the spec needs, one per distinct pod. The spec must be valid. */
-  public static List<Preflight> of(ObservedCluster observed) {
+  public static List<Preflight> of(ObservedCluster observed, ComputationCache cache) {
     ClusterResource resource = observed.resource();
     if (!resource.lifecycle().hasPreflight()
         || resource.template() instanceof TemplateResolution.Unavailable) {
@@ -61,7 +64,12 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
       if (topology.forRack(rack.id()).isPresent()
           ? isUntested(observed, topology, rack)
           : replacesRacks) {
-        Manifest pod = PreflightPodManifest.of(observed, rack);
+        Manifest pod =
+            cache.get(
+                new Computation.PreflightPod(
+                    resource.withoutObservedState(),
+                    rack,
+                    DefaultSecurityContext.of(observed, rack)));
         byName.putIfAbsent(pod.ref().name(), new Preflight(observed, rack, pod));
       }
     }

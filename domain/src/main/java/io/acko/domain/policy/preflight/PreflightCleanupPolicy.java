@@ -28,7 +28,7 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
             || context.spec().paused()
             || !context.validation().errors(true).isEmpty()
         ? List.of()
-        : Preflight.of(context.observed()).stream()
+        : Preflight.of(context.observed(), context.cache()).stream()
             .filter(preflight -> !preflight.isReported(context.now()))
             .map(Preflight::name)
             .toList();

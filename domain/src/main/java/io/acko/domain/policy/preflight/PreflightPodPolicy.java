@@ -11,7 +11,7 @@ public final class PreflightPodPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     return PolicyResult.of(
-        Preflight.of(context.observed()).stream()
+        Preflight.of(context.observed(), context.cache()).stream()
             .filter(Preflight::needsPod)
             .<WriteStep>map(
                 preflight -> new WriteStep.Apply(preflight.manifest(), Optional.empty()))

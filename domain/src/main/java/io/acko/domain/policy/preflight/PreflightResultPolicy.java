@@ -17,7 +17,7 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    List<Preflight> all = Preflight.of(context.observed());
+    List<Preflight> all = Preflight.of(context.observed(), context.cache());
     Optional<Failure> failure =
         all.stream()
             .flatMap(preflight -> preflight.failure(context.now()).stream())

@@ -13,6 +13,7 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -179,7 +180,7 @@ public final class EventFactory {
     if (!(step instanceof WriteStep.Apply) || step.target().kind() != ObjectKind.STATEFUL_SET) {
       return Optional.empty();
     }
-    return Preflight.of(observed).stream()
+    return Preflight.of(observed, new ComputationCache()).stream()
         .flatMap(preflight -> preflight.skipReason().stream())
         .findFirst()
         .map(

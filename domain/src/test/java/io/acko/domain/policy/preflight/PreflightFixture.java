@@ -14,6 +14,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ResourceVersion;
@@ -55,7 +56,7 @@ final class PreflightFixture {
   }
 
   List<Preflight> preflights() {
-    return Preflight.of(observed());
+    return Preflight.of(observed(), new ComputationCache());
   }
 
   PreflightFixture withoutPod() {
