@@ -25,6 +25,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.Refill;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -106,6 +108,71 @@ class StaleCacheGuardTest {
         .map(call -> ((IoRequest.UpdateStatus) call).status().operatorState().disruption())
         .singleElement()
         .satisfies(state -> assertThat(state.cancelled()).hasSize(1));
+  }
+
+  @Test
+  void abandonsRefillOnlyOnAFreshCache() {
+    ObservedCluster view = refillWhosePeerLooksRestarted();
+    latest = _ -> new Read(ObservedResourceVersions.NONE);
+    reconcileRun(view);
+    assertThat(storedRefillStages()).isEmpty();
+
+    latest = _ -> new Read(ObservedResourceVersions.of(view));
+    reconcileRun(view);
+    assertThat(storedRefillStages()).containsExactly(Refill.Stage.ABANDONED);
+  }
+
+  /** An uptime that arrives late suggests a later start of the server. */
+  @Test
+  void doesNotAbandonRefillOnALateResponse() {
+    answering = Duration.ofSeconds(10);
+
+    reconcileRun(refillWhosePeerLooksRestarted());
+
+    assertThat(storedRefillStages()).isEmpty();
+    assertThat(earlyEndReason).contains("too slowly");
+  }
+
+  private ObservedCluster refillWhosePeerLooksRestarted() {
+    world =
+        TestCluster.stable(ClusterSpec.read(world.spec().document().overlaidBy(refillSettings())));
+    announced(Duration.ZERO);
+    world.reconcile();
+    assertThat(world.later(Duration.ofSeconds(6)).reconcile().plan().steps())
+        .anyMatch(WriteStep::removesPod);
+    world.without("demo-0-2").joined("B0B").reconcile();
+    world.later(Duration.ofMinutes(1)).pod("demo-0-1").responses().set("statistics/uptime", "20");
+    return world.observed();
+  }
+
+  private List<Refill.Stage> storedRefillStages() {
+    return asked.stream()
+        .filter(IoRequest.UpdateStatus.class::isInstance)
+        .map(call -> ((IoRequest.UpdateStatus) call).status().operatorState().disruption())
+        .map(state -> state.refill().orElseThrow().stage())
+        .toList();
+  }
+
+  /** The cache may not show yet that the PVC has a pod again. */
+  @Test
+  void deletesPvcOnlyOnAFreshCache() {
+    world = TestCluster.stable(Clusters.persistent(3)).withPvcs();
+    ObservedObject set = world.observed().object(SET).orElseThrow();
+    ObservedObject surplus = PvcFixtures.of(set, "demo-0-3").getFirst();
+    world.reconcile();
+    ObservedCluster view = world.withObject(surplus).observed();
+    Predicate<IoRequest> deletion =
+        call ->
+            call instanceof IoRequest.Write(var _, WriteStep.Delete step)
+                && step.target().equals(surplus.ref());
+
+    latest = _ -> new Read(ObservedResourceVersions.NONE);
+    reconcileRun(view);
+    assertThat(asked).noneMatch(deletion);
+
+    latest = cached -> new Read(ObservedResourceVersions.of(cached));
+    reconcileRun(view);
+    assertThat(asked).anyMatch(deletion);
   }
 
   private static JsonObject refillSettings() {

@@ -464,6 +464,10 @@ class DisruptionGuardTest {
         .set("statistics/migrate_allowed", "false")
         .set("namespace/test/master_objects", "0");
     assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
+    TestCluster notAMember = cluster.copy();
+    notAMember.pod("demo-0-2").responses().set("statistics/cluster_is_member", "false");
+    assertThat(against(notAMember, repair("demo-0-2"))).isNotEmpty();
+
     cluster.pod("demo-0-2").responses().set("namespace/test/master_objects", "1");
     assertThat(against(cluster, repair("demo-0-2"))).isNotEmpty();
   }

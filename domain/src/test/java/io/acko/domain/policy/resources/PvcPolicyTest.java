@@ -18,6 +18,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.storage.LocalPvcs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +135,19 @@ class PvcPolicyTest {
     assertThat(cluster.reconcile().plan().steps())
         .extracting(step -> step.target().kind())
         .containsOnly(ObjectKind.PERSISTENT_VOLUME_CLAIM);
+  }
+
+  @Test
+  void releasesLocalPvcOnlyOnce() {
+    TestCluster cluster = TestCluster.stable(PvcFixtures.local(3, "local", true)).withPvcs();
+    List<String> restarted = List.of("demo-0-2");
+    assertThat(LocalPvcs.release(cluster.observed(), restarted))
+        .map(WriteStep::target)
+        .containsExactly(LAST);
+
+    cluster.withObject(PvcFixtures.terminating(claim(cluster, LAST)));
+
+    assertThat(LocalPvcs.release(cluster.observed(), restarted)).isEmpty();
   }
 
   @Test

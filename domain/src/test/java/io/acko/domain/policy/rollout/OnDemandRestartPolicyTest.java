@@ -232,6 +232,20 @@ class OnDemandRestartPolicyTest {
   }
 
   @Test
+  void failureOfTheLastPodNamesNoSkippedPods() {
+    TestCluster cluster = asked(3, "demo-0-2");
+    takenWithin(cluster, LONG);
+    cluster.addPod("demo-0-2", 0, "0").down("CrashLoopBackOff: exit code 1");
+
+    assertThat(takenWithin(cluster.joined("A1"), LONG)).isEmpty();
+
+    assertThat(run(cluster).stage()).isEqualTo(Stage.ERROR);
+    assertThat(run(cluster).message())
+        .contains("demo-0-2 failed to start")
+        .doesNotContain("not restarted");
+  }
+
+  @Test
   @Tag("F112")
   void latePodCompletes() {
     TestCluster cluster = asked(3, "demo-0-2");

@@ -111,6 +111,28 @@ class SurplusPodPolicyTest {
     assertThat(scaledTo(ignoring(cluster, 2))).containsExactly(4);
   }
 
+  @Test
+  void maxIgnorablePodsDoesNotExcludeATerminatingPod() {
+    TestCluster cluster =
+        ignoring(withRevertedScaleUp("ABC", Duration.ofMinutes(2), pvc -> pvc), 2);
+
+    cluster.pod("demo-0-3").terminating();
+
+    assertThat(scaledTo(cluster)).isEmpty();
+  }
+
+  @Test
+  void keepsPendingPodWhileAnotherPodIsJoining() {
+    TestCluster cluster =
+        ignoring(withRevertedScaleUp("ABC", Duration.ofMinutes(2), pvc -> pvc), 2);
+
+    cluster.pod("demo-0-1").joining();
+    assertThat(scaledTo(cluster)).isEmpty();
+
+    cluster.pod("demo-0-1").server(ServerContainerState.READY);
+    assertThat(scaledTo(cluster)).containsExactly(4);
+  }
+
   private static TestCluster ignoring(TestCluster cluster, int pods) {
     JsonObject racks = JsonObject.EMPTY.with("maxIgnorablePods", JsonValue.of(pods));
     return cluster.withUnappliedSpec(

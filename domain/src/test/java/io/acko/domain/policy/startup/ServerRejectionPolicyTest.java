@@ -69,6 +69,19 @@ class ServerRejectionPolicyTest {
   }
 
   @Test
+  void editThatDoesNotHelpIsReportedAgain() {
+    rejectAll();
+    reconcile(1);
+
+    cluster.withSpec(TestCluster.spec(4));
+    reconcile(2);
+
+    assertThat(warnings)
+        .extracting(ClusterEvent::reason)
+        .containsExactly("PermanentError", "PermanentError");
+  }
+
+  @Test
   void closesWhenThePodRecovers() {
     rejectAll();
     reconcile(1);
