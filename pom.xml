@@ -26,21 +26,29 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes builds reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Tests with one of these JUnit tags run in mvn verify, all others in mvn test.
-         control-plane: needs a Kubernetes API server. integration: needs another external program. slow: a long run. -->
-    <verify.tags>control-plane | integration | slow</verify.tags>
-    <test.excludedTags>${verify.tags}</test.excludedTags>
+    <!-- The default tier. The profiles "full" and "nightly" override these; see bootstrap/docs/development/testing.md. -->
+    <test.excludedTags>full | nightly</test.excludedTags>
+    <control-plane.source>local</control-plane.source>
+    <full.skip>true</full.skip>
+    <nightly.skip>true</nightly.skip>
+    <!-- The compiler option that turns Error Prone on, or one that changes nothing. -->
+    <errorprone.option>-Werror</errorprone.option>
+    <!-- The number of JVMs in a module whose control-plane tests mostly wait. Each has its own control plane. -->
+    <control-plane.forks>2</control-plane.forks>
+
+    <errorprone.plugin>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.acko -XepOpt:NullAway:JSpecifyMode=true -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EmptyBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF -Xep:NonApiType:OFF</errorprone.plugin>
     <test.forks>1</test.forks>
-    <verify.forks>1</verify.forks>
+    <!-- The profile "coverage" puts its agent here. -->
+    <argLine/>
     <!-- The optimizing JIT compiler costs a short-lived JVM more CPU time than it saves. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
     <!-- For tests that share no state and use no real time. Running the classes concurrently in one JVM
          uses every core and compiles the code only once. -->
     <junit.concurrency>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent</junit.concurrency>
-    <!-- The slow tests of the domain and the simulation run long enough to gain from the C2 compiler. They allocate many
-         short-lived objects: a large young generation keeps collections rare, and huge pages (Linux only) speed up allocation. -->
-    <slow.jvmArgs>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</slow.jvmArgs>
-    <control-plane.required>false</control-plane.required>
+    <!-- The tests of the domain and the simulation run long enough to gain from the C2 compiler. With less inlining it needs half
+         the CPU time, and the code is as fast. They allocate many short-lived objects: a large young generation keeps collections
+         rare, and huge pages (Linux only) speed up allocation. -->
+    <concurrent.jvmArgs>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:LoopUnrollLimit=0 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</concurrent.jvmArgs>
 
     <fabric8.version>8.0.0</fabric8.version>
     <aerospike.version>8.0.0</aerospike.version>
@@ -256,6 +264,7 @@
           <version>3.16.0</version>
           <configuration>
             <fork>true</fork>
+            <proc>none</proc>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -264,7 +273,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.acko -XepOpt:NullAway:JSpecifyMode=true -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EmptyBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF -Xep:NonApiType:OFF</arg>
+              <arg>${errorprone.option}</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -303,7 +312,6 @@
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
-                <proc>none</proc>
               </configuration>
             </execution>
           </executions>
@@ -312,12 +320,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvmArgs}</argLine>
+            <argLine>@{argLine} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedTags}</excludedGroups>
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <control-plane.required>${control-plane.required}</control-plane.required>
+              <control-plane.source>${control-plane.source}</control-plane.source>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -325,10 +333,12 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvmArgs}</argLine>
+            <argLine>@{argLine} ${test.jvmArgs}</argLine>
+            <skipITs>${full.skip}</skipITs>
+            <excludedGroups>${test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <control-plane.required>${control-plane.required}</control-plane.required>
+              <control-plane.source>${control-plane.source}</control-plane.source>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -393,24 +403,23 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
+        <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>tagged-tests</id>
+            <!-- The compiler would otherwise reuse classes that a default build compiled without Error Prone. -->
+            <id>recompile-with-error-prone</id>
+            <phase>initialize</phase>
             <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
+              <goal>clean</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>**/*Test.java</include>
-                <include>**/*IT.java</include>
-              </includes>
-              <groups>${verify.tags}</groups>
-              <forkCount>${verify.forks}</forkCount>
-              <runOrder>alphabetical</runOrder>
-              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-              <summaryFile>${project.build.directory}/failsafe-reports/tagged-summary.xml</summaryFile>
+              <skip>${full.skip}</skip>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}</directory>
+                </fileset>
+              </filesets>
             </configuration>
           </execution>
         </executions>
@@ -475,10 +484,66 @@
 
   <profiles>
     <profile>
+      <!-- Adds Error Prone, the images and the tests with the tag "full". Pull requests must pass it. -->
+      <id>full</id>
+      <properties>
+        <test.excludedTags>nightly</test.excludedTags>
+        <control-plane.source/>
+        <full.skip>false</full.skip>
+        <errorprone.option>${errorprone.plugin}</errorprone.option>
+        <control-plane.forks>4</control-plane.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Everything in "full", a second image build and the tests with the tag "nightly". Releases must pass it. -->
+      <id>nightly</id>
+      <properties>
+        <test.excludedTags/>
+        <control-plane.source/>
+        <full.skip>false</full.skip>
+        <nightly.skip>false</nightly.skip>
+        <errorprone.option>${errorprone.plugin}</errorprone.option>
+        <control-plane.forks>4</control-plane.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Records which branches of domain and application the tests of all modules reach. -->
+      <id>coverage</id>
+      <properties>
+        <jacoco.destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>io.acko.domain.*</include>
+                    <include>io.acko.application.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Runs only the end-to-end suite. No default pattern matches its class names. -->
       <id>e2e</id>
       <properties>
         <test>*E2E</test>
+        <!-- Each JVM would install the operator again. -->
+        <control-plane.forks>1</control-plane.forks>
+        <test.excludedTags/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -492,11 +557,13 @@
       </activation>
       <properties>
         <test.excludedTags/>
+        <control-plane.source/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <profile>
       <!-- What bootstrap/bin/acko builds: only the jars that it runs, with the JDK that runs Maven.
-           The output has its own directory, so that a full build never reuses classes that Error Prone has not checked. -->
+           The output has its own directory, so that the launcher and a build can run at the same time. -->
       <id>launcher</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -520,7 +587,6 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>false</fork>
-              <proc>none</proc>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>

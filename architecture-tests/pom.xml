@@ -9,6 +9,10 @@
   <artifactId>acko-architecture-tests</artifactId>
   <name>acko architecture tests</name>
   <description>Architecture rules as tests</description>
+  <properties>
+    <!-- No other module runs beside this one. -->
+    <test.forks>2</test.forks>
+  </properties>
 
   <dependencies>
     <dependency>

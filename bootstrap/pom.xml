@@ -11,16 +11,14 @@
   <description>Reads the settings, wires the adapters and starts the process</description>
 
   <properties>
-    <!-- These tests mostly wait. Each JVM has its own control plane. -->
-    <verify.forks>4</verify.forks>
-    <test.forks>2</test.forks>
+    <test.forks>${control-plane.forks}</test.forks>
     <!-- An image with Java 25, or tar:// and a file that docker save wrote. -->
     <image.base>eclipse-temurin:25-jre</image.base>
-    <skipTests>false</skipTests>
-    <!-- mvn verify builds the images of the profile "release" without a base image, so that it downloads none. -->
+    <!-- The full tier builds the images of the profile "release" without a base image, so that it downloads none. -->
     <release.base>scratch</release.base>
     <release.directory>${project.build.directory}/image</release.directory>
     <release.phase>pre-integration-test</release.phase>
+    <release.skip>${full.skip}</release.skip>
   </properties>
 
   <dependencies>
@@ -263,7 +261,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${full.skip}</skip>
               <executable>java</executable>
               <classpathScope>test</classpathScope>
               <arguments>
@@ -309,7 +307,7 @@
               <goal>clean</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${full.skip}</skip>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
@@ -326,7 +324,7 @@
               <goal>clean</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${nightly.skip}</skip>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
@@ -401,7 +399,7 @@
               <goal>buildTar</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${full.skip}</skip>
               <from>
                 <image>tar://${project.build.directory}/image/base.tar</image>
               </from>
@@ -417,6 +415,7 @@
               <goal>buildTar</goal>
             </goals>
             <configuration>
+              <skip>${release.skip}</skip>
               <from>
                 <image>${release.base}</image>
                 <platforms>
@@ -438,6 +437,7 @@
               <goal>buildTar</goal>
             </goals>
             <configuration>
+              <skip>${release.skip}</skip>
               <from>
                 <image>${release.base}</image>
                 <platforms>
@@ -459,7 +459,7 @@
               <goal>buildTar</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${nightly.skip}</skip>
               <from>
                 <image>tar://${project.build.directory}/image/base.tar</image>
               </from>
@@ -471,7 +471,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Tests of the archive and the image. They run after the tagged tests, whose API requests one of them checks. -->
+        <!-- Tests of the archive and the image, and the benchmarks. They run after the other tests, whose API requests one of them checks. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
@@ -480,9 +480,6 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <excludedGroups>${verify.tags}</excludedGroups>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -497,6 +494,7 @@
         <release.base>${image.base}</release.base>
         <release.directory>${project.build.directory}/release</release.directory>
         <release.phase>package</release.phase>
+        <release.skip>false</release.skip>
       </properties>
     </profile>
     <profile>
@@ -523,13 +521,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- Each JVM would install the operator again. -->
-      <id>e2e</id>
-      <properties>
-        <test.forks>1</test.forks>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -11,7 +11,7 @@
   <description>Values in, values out: failure kinds, the circuit breaker, the reconcile policies</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <test.jvmArgs>${concurrent.jvmArgs}</test.jvmArgs>
   </properties>
 
   <build>
@@ -30,12 +30,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <argLine>${slow.jvmArgs}</argLine>
-        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -20,9 +20,17 @@ env:
 
 jobs:
   test:
-    name: Test
+    name: Test ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # JUnit tag expressions. Each test of the default and the full tier matches exactly one.
+        include:
+          - {part: the default tier, tags: "!full"}
+          - {part: with a control plane, tags: "full & control-plane"}
+          - {part: crashes and packages, tags: "full & !control-plane"}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -35,12 +43,14 @@ jobs:
         with:
           init-shell: none
       # As root, because the script installs packages and a test runs the image in a mount namespace.
-      - name: Run mvn verify with all tools
-        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run
+      - name: Run the full profile with all tools
+        env:
+          TAGS: ${{ matrix.tags }}
+        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run -Dgroups="$TAGS"
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: test-reports-${{ github.run_attempt }}
+          name: test-reports-${{ strategy.job-index }}-${{ github.run_attempt }}
           path: |
             */target/*-reports/
             adapters/*/target/*-reports/

@@ -1,4 +1,4 @@
-# Simulates 20,000 seeds that no earlier run has used. A failure prints the command that replays it.
+# Runs all three test tiers, with 20,000 seeds that no earlier run has used. A failed seed prints the command that replays it.
 name: Nightly
 
 on:
@@ -13,8 +13,8 @@ concurrency:
   group: nightly
 
 jobs:
-  seeds:
-    name: Simulate new seeds
+  test:
+    name: Test all tiers
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:
@@ -25,10 +25,19 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Simulate
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - name: Run the nightly profile with all tools
         env:
           SEEDS: 20000
         run: |
-          mvn --batch-mode --no-transfer-progress -pl adapters/simulation -am test \
-            -Dtest=RandomSeedsTest -Dsurefire.failIfNoSpecifiedTests=false -Dtest.jvmArgs=-XX:+UseSerialGC \
-            -Dseeds="$SEEDS" -Dseeds.from="$((GITHUB_RUN_NUMBER * SEEDS + 1))"
+          sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true \
+            .ci/run -Pnightly -Dseeds="$SEEDS" -Dseeds.from="$((GITHUB_RUN_NUMBER * SEEDS + 1))"
+      - if: failure()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: test-reports-${{ github.run_attempt }}
+          path: |
+            */target/*-reports/
+            adapters/*/target/*-reports/

@@ -13,14 +13,20 @@ concurrency:
 
 jobs:
   check:
-    name: Check the version
+    name: Check the version and the nightly run
     runs-on: ubuntu-24.04
     timeout-minutes: 5
+    permissions:
+      contents: read
+      actions: read # lists the nightly runs
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - run: .ci/release check "$GITHUB_REF_NAME"
+      - run: .ci/release check-nightly "$(git rev-parse HEAD)"
+        env:
+          GH_TOKEN: ${{ github.token }}
 
   ci:
     name: CI

@@ -11,8 +11,7 @@
   <description>Informers, observer, writers, leader election</description>
 
   <properties>
-    <!-- These tests mostly wait. Each JVM has its own control plane. -->
-    <verify.forks>3</verify.forks>
+    <test.forks>${control-plane.forks}</test.forks>
   </properties>
 
   <dependencies>

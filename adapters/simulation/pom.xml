@@ -9,6 +9,9 @@
   <artifactId>acko-adapter-simulation</artifactId>
   <name>acko adapter simulation</name>
   <description>A deterministic simulation of Kubernetes and Aerospike, and the acko simulate command</description>
+  <properties>
+    <test.jvmArgs>${concurrent.jvmArgs}</test.jvmArgs>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -93,18 +96,6 @@
           <includeOnlyProperties>
             <property>git.commit.id.describe</property>
           </includeOnlyProperties>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${test.jvmArgs} ${junit.concurrency}</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <argLine>${slow.jvmArgs}</argLine>
         </configuration>
       </plugin>
       <plugin>

@@ -10,10 +10,6 @@
   <name>acko adapter webhook</name>
   <description>The HTTPS admission server</description>
 
-  <properties>
-    <!-- -Dbenchmark=true also runs the latency benchmark. -->
-    <benchmark>false</benchmark>
-  </properties>
 
   <dependencies>
     <dependency>
@@ -73,17 +69,5 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <benchmark>${benchmark}</benchmark>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 
 </project>

@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,18 @@ final class Bytecode {
             Files.isDirectory(one.classes())
                 ? new ClassFileImporter().importPath(one.classes())
                 : nothing());
+  }
+
+  /** Returns the test classes of all modules, and the test kit with its annotations. */
+  static JavaClasses tests() {
+    List<Path> directories = new ArrayList<>();
+    for (BuildModule module : BuildModule.values()) {
+      directories.add(module.directory().resolve("target/test-classes"));
+    }
+    directories.add(BuildModule.ROOT.resolve("architecture-tests/target/test-classes"));
+    directories.add(BuildModule.TEST_KIT.resolve("target/test-classes"));
+    directories.add(BuildModule.TEST_KIT.resolve("target/classes"));
+    return new ClassFileImporter().importPaths(directories);
   }
 
   static JavaClasses planted(String world) {

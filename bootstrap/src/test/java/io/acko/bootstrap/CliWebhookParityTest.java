@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Files cannot express that a template does not exist, so such a template counts as unknown.
  */
-@Tag("slow")
+@Tag("full")
 class CliWebhookParityTest {
   private static final ReadResult<JsonObject> NOT_GIVEN =
       new ReadResult.Unknown<>("it is not in the input files (add it with -f)");

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests {@code acko simulate} with scenario files, both valid and invalid. */
-@Tag("slow")
 class ScenarioFileCommandTest {
   private static final String CLUSTER = "cluster: samples/memory-3.yaml\n";
 
@@ -29,6 +28,7 @@ class ScenarioFileCommandTest {
 
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag("full")
   void sampleSucceedsDeterministically(Path sample) throws IOException {
     Path one = folder.resolve("one.html");
     Path other = folder.resolve("other.html");

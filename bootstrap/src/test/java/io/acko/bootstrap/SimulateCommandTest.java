@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
   void reportsProgressForMultipleSeeds() {
     CliRunner.Result result =
         new CliRunner().run("simulate", "--profile", "swarm", "--seeds", "20");

@@ -1,6 +1,9 @@
 package io.acko.bootstrap;
 
+import com.google.inject.Inject;
+import com.google.inject.util.Modules;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.queue.ReconcileLoop;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
@@ -16,9 +19,22 @@ public final class Wiring {
   private Wiring() {}
 
   public static Operator operator(Map<Setting, String> given, TimeSource clock) {
+    return wire(given, clock).operator();
+  }
+
+  /** An operator with its reconcile loop, whose queue tests can wait for. */
+  public record Wired(Operator operator, ReconcileLoop loop) {
+    @Inject
+    public Wired {}
+  }
+
+  /** Wires an operator without starting it. */
+  public static Wired wire(Map<Setting, String> given, TimeSource clock) {
     return Injectors.wire(
-        new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
-        Operator.class);
+        Modules.combine(
+            new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
+            binder -> binder.bind(Wired.class)),
+        Wired.class);
   }
 
   /** Runs a command, asserts that it succeeds and returns its output. */

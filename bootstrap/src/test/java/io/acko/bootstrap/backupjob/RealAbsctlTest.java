@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.acko.adapters.testkit.controlplane.ChildProcess;
 import io.acko.adapters.testkit.controlplane.FreePort;
-import io.acko.domain.backup.job.JobResult.RestoredNamespace;
 import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobResult.RestoredNamespace;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonObject;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the Jobs with the binaries in {@code ABSCTL} and {@code AEROSPIKE_SERVER}. */
-@Tag("integration")
+@Tag("full")
 class RealAbsctlTest {
   private static final Instant AEROSPIKE_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
   private static final String CONF =

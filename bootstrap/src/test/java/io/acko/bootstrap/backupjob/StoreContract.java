@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the Jobs do on every kind of store. The nodes and absctl are simulated. */
-@Tag("integration")
+@Tag("full")
 abstract class StoreContract {
   static final JobTask NEWEST = new JobTask.Find(Optional.empty());
 

@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** JMH benchmarks of the most frequent domain operations, run by {@link CoreBenchmarkTest}. */
+/** JMH benchmarks of the most frequent domain operations, run by {@link CoreBenchmarkIT}. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

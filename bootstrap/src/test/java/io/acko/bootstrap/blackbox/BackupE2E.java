@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class BackupE2E {
   private static final String BACKUP = "AerospikeBackup";
   private static final String RESTORE = "AerospikeRestore";

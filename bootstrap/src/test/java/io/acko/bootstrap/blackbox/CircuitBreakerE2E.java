@@ -3,9 +3,11 @@ package io.acko.bootstrap.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class CircuitBreakerE2E {
   /** Only the server can know that the pod does not have this address. */
   @Test

@@ -3,9 +3,11 @@ package io.acko.bootstrap.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class CreationE2E {
   @Test
   void formsOneClusterThatStoresRecords(ClusterUnderTest cluster) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class DrainE2E {
   /** Evicts as {@code kubectl drain} does. It cordons no node, so one node is enough. */
   @Test

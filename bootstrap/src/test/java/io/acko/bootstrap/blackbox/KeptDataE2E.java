@@ -9,9 +9,11 @@ import com.aerospike.client.Key;
 import com.aerospike.client.Language;
 import com.aerospike.client.query.IndexType;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class KeptDataE2E {
   @Test
   void hibernationKeepsMetadataAndRestartWarnsOfDeletes(ClusterUnderTest cluster) {

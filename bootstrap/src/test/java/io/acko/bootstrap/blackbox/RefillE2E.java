@@ -7,9 +7,11 @@ import com.aerospike.client.Bin;
 import com.aerospike.client.Key;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class RefillE2E {
 
   @Test

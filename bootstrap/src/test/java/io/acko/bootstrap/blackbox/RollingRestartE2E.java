@@ -2,9 +2,11 @@ package io.acko.bootstrap.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd
+@Tag("full")
 class RollingRestartE2E {
   @Test
   void restartsOnePodAtATimeAndKeepsRecordsInMemory(ClusterUnderTest cluster) {

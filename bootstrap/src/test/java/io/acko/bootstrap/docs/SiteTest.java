@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.interactions.Actions;
 
 /** Checks the site that {@code bootstrap/site/build} has built, and that script's own checks. */
-@Tag("integration")
+@Tag("full")
 class SiteTest {
   private static final Path SITE = Path.of("target/site/html").toAbsolutePath();
   private static final String SEARCH_DIALOG =

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates a cluster from ACKO with the commands that a user runs. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class AckoMigrationTest {
   private static final String ACKO = "acko ";
   private static final String PEER = "aerospike-ce-kubernetes-operator-controller-manager";

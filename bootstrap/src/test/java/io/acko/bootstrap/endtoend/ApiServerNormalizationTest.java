@@ -42,7 +42,7 @@ class ApiServerNormalizationTest {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.applyText(Files.readString(Path.of("samples/memory-3.yaml")).replace("podSpec:\n", ODD));
       rig.awaitPhase(NAME, "Completed");
-      Thread.sleep(2000);
+      IdleAssertions.advance(rig, 4); // past the stability window, after which the PDB opens
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
       IdleAssertions.advance(rig, 5);
       assertThat(rig.writes(quiet)).isEmpty();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the scale subresource as an autoscaler uses it. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class AutoscalerTest {
   private static final String NAME = ClusterUnderLoad.NAME;
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
  * Runs backups, restores and schedules with the real Job controller, garbage collector and RBAC. No
  * node matches the Jobs' pods, so that the test decides how each of them ends.
  */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class BackupJobLifecycleTest {
   private static final String CLUSTER = ClusterUnderLoad.NAME;
   private static final String JOB = "job: {nodeSelector: {example.com/node: none}}";
@@ -94,7 +94,7 @@ class BackupJobLifecycleTest {
     assertThat(status(backup).backup().map(BackupSummary::location))
         .contains("s3://backups/" + NEW);
     awaitNoJobs();
-    IdleAssertions.assertNoWrites(rig);
+    assertNoWrites();
   }
 
   @Test
@@ -105,7 +105,7 @@ class BackupJobLifecycleTest {
     end(backup, 1, "BucketNotFound The bucket does not exist");
 
     awaitReason(backup, "BucketNotFound");
-    IdleAssertions.assertNoWrites(rig);
+    assertNoWrites();
     assertThat(status(backup).phase()).isEqualTo(BackupPhase.FAILED);
     assertThat(rig.events("BucketNotFound")).hasSize(1);
     assertThat(rig.isConverged(CLUSTER)).isTrue();
@@ -357,5 +357,18 @@ class BackupJobLifecycleTest {
 
   private static void until(Callable<Boolean> condition) {
     await().atMost(OperatorFixture.TIMEOUT).until(condition);
+  }
+
+  /**
+   * The backup loop has no queue to wait for, and notices a change of the clock within a second.
+   */
+  private void assertNoWrites() {
+    IdleAssertions.assertNoWrites(rig);
+    AuditLog.Mark quiet = rig.controlPlane.auditLog().mark();
+    rig.reconcileAfter(Duration.ofMinutes(2));
+    await("no write")
+        .during(Duration.ofSeconds(2))
+        .atMost(OperatorFixture.TIMEOUT)
+        .until(() -> rig.writes(quiet).isEmpty());
   }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks that the API server accepts the chart's objects and that they suffice to run a cluster.
  */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class ChartEndToEndTest {
   private static final int FORBIDDEN = 403;
   private static final Path BASE = Path.of("deploy");

@@ -101,8 +101,7 @@ class CircuitBreakerEndToEndTest {
                   .getMetadata()
                   .getAnnotations()
                   .containsKey("acko.io/force-reconcile"));
-      rig.clock.forward(Duration.ofMinutes(2));
-      Thread.sleep(2_000); // time enough for another trial, if there were one
+      rig.reconcileAfter(Duration.ofMinutes(2));
       assertThat(rig.status(NAME, "circuitBreaker", "openCount"))
           .isEqualTo(String.valueOf(before + 1));
       assertThat(rig.writes(asked))
@@ -134,8 +133,7 @@ class CircuitBreakerEndToEndTest {
         AuditLog.Mark restarted = controlPlane.auditLog().mark();
         rig.startOperator();
         rig.awaitLeader();
-        rig.clock.forward(Duration.ofMinutes(5));
-        Thread.sleep(2_000); // time enough for a trial, if there were one
+        rig.reconcileAfter(Duration.ofMinutes(5));
         assertThat(rig.writes(restarted)).isEmpty();
         assertThat(rig.cluster(NAME).<Object>get("status", "circuitBreaker")).isEqualTo(open);
 
@@ -144,7 +142,7 @@ class CircuitBreakerEndToEndTest {
             NAME,
             "one trial failed",
             r -> r.status(NAME, "circuitBreaker", "failedTrials").equals("1"));
-        Thread.sleep(2_000);
+        rig.reconcileAfter(Duration.ofMinutes(2));
         assertThat(attempts(rig, restarted)).hasSize(1);
       } finally {
         rig.client.resource(broken).delete();

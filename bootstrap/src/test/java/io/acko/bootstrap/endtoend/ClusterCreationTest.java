@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the creation of a cluster. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class ClusterCreationTest {
   private static final int WRITES_TO_CREATE = 12;
 
@@ -142,7 +142,7 @@ class ClusterCreationTest {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.apply(Path.of("samples/memory-3.yaml"));
       rig.awaitPhase("memory-3", "Completed");
-      IdleAssertions.advance(rig, 1);
+      IdleAssertions.assertNoWrites(rig);
       rig.stopOperator();
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
       String space = rig.namespace.name();

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * only if none of them was skipped.
  */
 @EnabledIfSystemProperty(named = "control-plane.required", matches = "true")
+@Tag("full")
+@Tag("control-plane")
 class GrantedVerbsIT {
   /** Never requested directly. The API server requires it for setting owner references. */
   private static final Set<String> IMPLICIT = Set.of("update acko.io/aerospikeclusters/finalizers");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs and uninstalls the chart with its webhook. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class HelmReleaseEndToEndTest {
   private static final int FORBIDDEN = 403;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * containers run, so the operator runs in this process with the Deployment's ServiceAccount and
  * environment.
  */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class HelmTest {
   private static final String INSTALL =
       "helm install acko ./chart -n acko-system --create-namespace"
@@ -40,12 +40,11 @@ class HelmTest {
   @TempDir private Path folder;
 
   @Test
-  void upgradeKeepsCaBundleAndUninstallKeepsCluster(ControlPlane shared)
+  void upgradeKeepsCaBundleAndUninstallKeepsCluster(ControlPlane own)
       throws IOException, InterruptedException {
     RequiredPrograms.need("the chart IS NOT TESTED WITH HELM", "helm");
-    Assumptions.assumeTrue(shared.kubectl().isPresent());
-    try (ControlPlane own = shared.another();
-        KubernetesClient client = own.newClient()) {
+    Assumptions.assumeTrue(own.kubectl().isPresent());
+    try (KubernetesClient client = own.newClient()) {
       ClusterShell shell = new ClusterShell(own, folder, "");
       assertThat(shell.runScript(INSTALL))
           .contains("kubectl rollout status deployment/" + NAME + " ");

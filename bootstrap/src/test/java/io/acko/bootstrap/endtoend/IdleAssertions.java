@@ -14,30 +14,26 @@ final class IdleAssertions {
 
   private static final int MINUTES_PER_STEP = 2;
 
-  /** The operator polls its clock once a second. */
-  private static final long PAUSE_MILLIS = 1_100;
-
   private IdleAssertions() {}
 
   /** Waits for debounced status updates, then asserts that no write follows. */
-  static void assertNoWrites(OperatorFixture rig) throws InterruptedException {
+  static void assertNoWrites(OperatorFixture rig) {
     await("the final status update")
         .atMost(OperatorFixture.TIMEOUT)
         .until(() -> written(rig).isEmpty());
     assertThat(written(rig)).describedAs("six more minutes without a write").isEmpty();
   }
 
-  private static List<AuditEntry> written(OperatorFixture rig) throws InterruptedException {
+  private static List<AuditEntry> written(OperatorFixture rig) {
     AuditLog.Mark quiet = rig.controlPlane.auditLog().mark();
     advance(rig, MINUTES);
     return rig.writes(quiet);
   }
 
-  /** Advances the clock in steps, with one reconcile each. */
-  static void advance(OperatorFixture rig, int minutes) throws InterruptedException {
+  /** Advances the clock in steps, with one reconcile of each cluster per step. */
+  static void advance(OperatorFixture rig, int minutes) {
     for (int left = minutes; left > 0; left -= MINUTES_PER_STEP) {
-      rig.clock.forward(Duration.ofMinutes(Math.min(left, MINUTES_PER_STEP)));
-      Thread.sleep(PAUSE_MILLIS);
+      rig.reconcileAfter(Duration.ofMinutes(Math.min(left, MINUTES_PER_STEP)));
     }
   }
 }

@@ -28,7 +28,7 @@ class InterruptedRollingRestartTest {
 
   private static final int MOST_WRITES = 60;
 
-  /** Starts dozens of JVMs. The simulator's crash tests cover every write in each build. */
+  /** Starts dozens of JVMs. The simulator's crash tests cover every write. */
   private static final boolean EVERY_WRITE = Boolean.getBoolean("kill.everyWrite");
 
   @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Installs and uninstalls the operator without Helm. It uses its own control plane because it
  * deletes the CRDs. No pod runs here, so webhook calls fail.
  */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class ManualInstallTest {
   private static final String RUN = "ACKO_TELEMETRY_PORT=0 acko run";
   private static final String NAME = "aerospike-ce-kubernetes-operator";
@@ -31,11 +31,10 @@ class ManualInstallTest {
   @TempDir private Path bin;
 
   @Test
-  void clusterSurvivesUninstallAndIsDeletedWithCrds(ControlPlane shared)
+  void clusterSurvivesUninstallAndIsDeletedWithCrds(ControlPlane own)
       throws IOException, InterruptedException {
-    Assumptions.assumeTrue(shared.kubectl().isPresent());
-    try (ControlPlane own = shared.another();
-        KubernetesClient client = own.newClient()) {
+    Assumptions.assumeTrue(own.kubectl().isPresent());
+    try (KubernetesClient client = own.newClient()) {
       ClusterShell shell = new ClusterShell(own, bin, "");
       client.resource(MonitoringEndToEndTest.definition("PrometheusRule")).create();
       shell.runScript("kubectl apply --server-side -f chart/files/crds");

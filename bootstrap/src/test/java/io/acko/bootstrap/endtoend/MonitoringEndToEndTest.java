@@ -17,7 +17,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Tests monitoring before and after the Prometheus Operator CRDs are installed. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class MonitoringEndToEndTest {
   private static final String NAME = "watched-3";
   private static final String GROUP = "monitoring.coreos.com";

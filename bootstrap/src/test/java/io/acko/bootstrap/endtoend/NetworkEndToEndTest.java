@@ -3,7 +3,6 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.domain.plan.Manifest;
@@ -18,7 +17,6 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests Services, access addresses and network policies. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class NetworkEndToEndTest {
   private static final String NAME = "net";
 
@@ -43,12 +41,12 @@ class NetworkEndToEndTest {
                 assertThat(service.getSpec().getType()).isEqualTo("ClusterIP");
                 assertThat(service.getMetadata().getAnnotations()).containsEntry("a", "b");
               });
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
 
       reach(rig, yaml(3, "podService: {serviceType: NodePort}"));
       await("node ports").atMost(OperatorFixture.TIMEOUT).until(() -> nodePorts(rig).size() == 3);
       List<Integer> allotted = nodePorts(rig);
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
 
       reach(rig, yaml(3, "podService: {serviceType: NodePort, metadata: {labels: {team: data}}}"));
       await("labels")
@@ -79,7 +77,7 @@ class NetworkEndToEndTest {
       await("deletion of all pod Services")
           .atMost(OperatorFixture.TIMEOUT)
           .until(() -> podServices(rig).isEmpty());
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
     }
   }
 
@@ -109,7 +107,7 @@ class NetworkEndToEndTest {
           NAME,
           "seed endpoints in the status",
           _ -> rig.status(NAME, "seedsEndpoint").equals("198.51.100.1:3100"));
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
 
       rig.applyText(yaml(2, "seedsFinderServices: {loadBalancer: {}}"));
       await("the default settings")
@@ -128,7 +126,7 @@ class NetworkEndToEndTest {
       await("gone").atMost(OperatorFixture.TIMEOUT).until(() -> service(rig, NAME + "-lb") == null);
       rig.awaitStatus(
           NAME, "deletion of the LoadBalancer", _ -> rig.status(NAME, "seedsEndpoint").isEmpty());
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
     }
   }
 
@@ -163,7 +161,7 @@ class NetworkEndToEndTest {
               "alternate-access-address MY_ALTERNATE_ACCESS_ADDRESS",
               "alternate-access-port MY_ALTERNATE_ACCESS_PORT");
       assertThat(rig.condition(NAME, "AddressesResolved")).isEqualTo("True/Resolved");
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
 
       reach(rig, yaml(2, "disablePDB: false"));
       rig.awaitStatus(
@@ -189,7 +187,7 @@ class NetworkEndToEndTest {
                 assertThat(inside).isNotEqualTo(pod.getStatus().getPodIP());
                 awaitEndpoint(rig, name, inside + ":3000");
               });
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
     }
   }
 
@@ -256,7 +254,7 @@ class NetworkEndToEndTest {
                   .get("acko.io/advertised-addresses"))
           .isEqualTo("MY_ACCESS_ADDRESS=192.0.2.77");
       awaitEndpoint(rig, "net-0-0", "192.0.2.77:3000");
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
     }
   }
 
@@ -294,7 +292,7 @@ class NetworkEndToEndTest {
       assertThat(policy.getSpec().getIngress()).hasSize(2);
       assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEqualTo("True/Applied");
       isRestoredWhenEdited(rig, policy);
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
 
       rig.applyText(yaml(2, "networkPolicyConfig: {enabled: true, type: cilium}"));
       rig.awaitStatus(
@@ -303,7 +301,7 @@ class NetworkEndToEndTest {
           r -> r.condition(NAME, "NetworkPolicyApplied").equals("False/CRDNotInstalled"));
       rig.awaitPhase(NAME, "Completed");
       assertThat(policy(rig)).as("the old policy is kept meanwhile").isNotNull();
-      assertIdle(rig);
+      IdleAssertions.assertNoWrites(rig);
 
       CustomResourceDefinition cilium =
           rig.client.getKubernetesSerialization().unmarshal(CILIUM, CustomResourceDefinition.class);
@@ -317,13 +315,13 @@ class NetworkEndToEndTest {
             .atMost(OperatorFixture.TIMEOUT)
             .until(() -> policy(rig) == null);
         isRestoredWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
-        assertIdle(rig);
+        IdleAssertions.assertNoWrites(rig);
 
         reach(rig, yaml(2, "disablePDB: false"));
         await("gone").atMost(OperatorFixture.TIMEOUT).until(() -> ciliumPolicy(rig).isEmpty());
         assertThat(policy(rig)).isNull();
         assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEmpty();
-        assertIdle(rig);
+        IdleAssertions.assertNoWrites(rig);
       } finally {
         rig.client.resource(cilium).delete();
       }
@@ -358,18 +356,6 @@ class NetworkEndToEndTest {
         r ->
             r.status(NAME, "observedGeneration").equals(String.valueOf(generation))
                 && r.status(NAME, "phase").equals("Completed"));
-  }
-
-  /** Asserts that the idle cluster causes no writes. */
-  private static void assertIdle(OperatorFixture rig) {
-    await("rest")
-        .atMost(OperatorFixture.TIMEOUT)
-        .until(
-            () -> {
-              AuditLog.Mark mark = rig.controlPlane.auditLog().mark();
-              Thread.sleep(Duration.ofSeconds(2));
-              return rig.writes(mark).isEmpty();
-            });
   }
 
   private static List<Pod> pods(OperatorFixture rig) {

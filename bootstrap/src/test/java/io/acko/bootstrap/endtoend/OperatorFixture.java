@@ -17,9 +17,11 @@ import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.adapters.testkit.kubelet.KubeletSettings;
 import io.acko.adapters.testkit.kubelet.PodHooks;
+import io.acko.application.queue.ReconcileLoop;
 import io.acko.bootstrap.Wiring;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
+import io.acko.domain.spec.ClusterKey;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -88,7 +90,7 @@ final class OperatorFixture implements AutoCloseable {
   final SimulatedDataPlane machines;
   final MovableClock clock = new MovableClock();
   final Map<Setting, String> delays;
-  private Optional<Operator> operator = Optional.empty();
+  private Optional<Wiring.Wired> operator = Optional.empty();
 
   OperatorFixture(ControlPlane controlPlane) {
     this(controlPlane, PodHooks.none(), ClusterTiming.immediate(), SHORT_DELAYS);
@@ -176,8 +178,8 @@ final class OperatorFixture implements AutoCloseable {
   void startOperator(Map<Setting, String> given) {
     Map<Setting, String> settings = new HashMap<>(delays);
     settings.putAll(given);
-    Operator fresh = Wiring.operator(settings, clock);
-    fresh.start(() -> {});
+    Wiring.Wired fresh = Wiring.wire(settings, clock);
+    fresh.operator().start(() -> {});
     operator = Optional.of(fresh);
   }
 
@@ -204,7 +206,7 @@ final class OperatorFixture implements AutoCloseable {
   }
 
   void stopOperator() {
-    operator.ifPresent(Operator::close);
+    operator.map(Wiring.Wired::operator).ifPresent(Operator::close);
     operator = Optional.empty();
   }
 
@@ -217,6 +219,39 @@ final class OperatorFixture implements AutoCloseable {
                 client.leases().inNamespace(namespace.name()).list().getItems().stream()
                     .map(lease -> lease.getSpec().getHolderIdentity())
                     .anyMatch(holder -> holder != null && !holder.isEmpty()));
+  }
+
+  /**
+   * Advances the operator's clock, reconciles every cluster and waits until no reconcile is due.
+   */
+  void reconcileAfter(Duration time) {
+    ReconcileLoop loop = operator.orElseThrow().loop();
+    List<ClusterKey> keys =
+        clusters().inNamespace(namespace.name()).list().getItems().stream()
+            .map(cluster -> new ClusterKey(namespace.name(), cluster.getMetadata().getName()))
+            .toList();
+    // The operator enqueues them once it leads. Before that, a reconcile could not write.
+    await("the clusters in the work queue")
+        .atMost(TIMEOUT)
+        .until(() -> loop.queueState().clusters() >= keys.size());
+    await("a pause between reconciles")
+        .atMost(TIMEOUT)
+        .until(() -> enqueueIfIdle(loop, keys, time));
+    await("the end of the due reconciles")
+        .atMost(TIMEOUT)
+        .until(loop::queueState, queue -> queue.waiting() == 0 && queue.running() == 0);
+  }
+
+  /** The queue would delay a cluster that is being reconciled, and then look idle too early. */
+  private boolean enqueueIfIdle(ReconcileLoop loop, List<ClusterKey> keys, Duration time) {
+    synchronized (loop) {
+      if (loop.queueState().running() > 0) {
+        return false;
+      }
+      clock.forward(time);
+      keys.forEach(loop::enqueueNow);
+      return true;
+    }
   }
 
   List<String> podNames() {

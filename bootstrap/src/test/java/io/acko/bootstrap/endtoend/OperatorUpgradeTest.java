@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restores the CRDs and objects of a release, and then upgrades to this build. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class OperatorUpgradeTest {
   private static final List<String> SAMPLES = List.of("file-3", "templated");
   private static final String TEMPLATE = "AerospikeClusterTemplate";

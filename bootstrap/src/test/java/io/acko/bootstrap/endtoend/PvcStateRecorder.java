@@ -1,9 +1,8 @@
 package io.acko.bootstrap.endtoend;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.client.Watch;
-import io.fabric8.kubernetes.client.Watcher;
-import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,24 +13,27 @@ final class PvcStateRecorder implements AutoCloseable {
   static final String STATE = "acko.io/volume-state";
 
   private final Map<String, List<String>> output = new TreeMap<>();
-  private final Watch watch;
+  private final SharedIndexInformer<PersistentVolumeClaim> informer;
 
   PvcStateRecorder(OperatorFixture rig) {
-    watch =
+    informer =
         rig.client
             .persistentVolumeClaims()
             .inNamespace(rig.namespace.name())
-            .watch(
-                new Watcher<>() {
+            .inform(
+                new ResourceEventHandler<>() {
                   @Override
-                  public void eventReceived(Action action, PersistentVolumeClaim claim) {
-                    if (action != Action.DELETED) {
-                      record(claim);
-                    }
+                  public void onAdd(PersistentVolumeClaim claim) {
+                    record(claim);
                   }
 
                   @Override
-                  public void onClose(WatcherException cause) {}
+                  public void onUpdate(PersistentVolumeClaim before, PersistentVolumeClaim claim) {
+                    record(claim);
+                  }
+
+                  @Override
+                  public void onDelete(PersistentVolumeClaim claim, boolean finalStateUnknown) {}
                 });
   }
 
@@ -56,6 +58,6 @@ final class PvcStateRecorder implements AutoCloseable {
 
   @Override
   public void close() {
-    watch.close();
+    informer.close();
   }
 }

@@ -27,28 +27,13 @@ class RbacSufficiencyTest {
           _ -> Optional.empty(),
           image -> !image.equals(NO_IMAGE));
 
-  // The API server enforces permission for owner references.
+  /**
+   * Covers the creation, a dynamic change, a rolling restart, a pod that fails to start, a rack
+   * change and the deletion. The API server also enforces the permission for owner references.
+   */
   @Test
   @Tag("B172")
   @Tag("B173")
-  void createsAndDeletesClusterWithoutForbiddenRequests(ControlPlane controlPlane) {
-    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
-      List<AuditEntry> asked =
-          requestsDuring(
-              rig,
-              () -> {
-                reach(rig, ClusterUnderLoad.yaml());
-                rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).delete();
-                rig.awaitGone(NAME);
-              });
-
-      assertThat(asked).filteredOn(AuditEntry::isWrite).hasSizeGreaterThan(5);
-      assertThat(asked).filteredOn(entry -> entry.responseCode() == FORBIDDEN).isEmpty();
-    }
-  }
-
-  /** Covers a dynamic change, a rolling restart, a pod that fails to start, and a rack change. */
-  @Test
   @Tag("F015")
   @Tag("F160")
   void everyKindOfChangeCompletesWithoutForbiddenRequests(ControlPlane controlPlane) {
@@ -67,6 +52,8 @@ class RbacSufficiencyTest {
                     r -> r.condition(NAME, "DisruptionBlocked").equals("True/RestartFailed"));
                 reach(rig, two("", OTHER_IMAGE, 20_000));
                 reach(rig, two("  rackConfig: {racks: [{id: 1}]}\n", OTHER_IMAGE, 20_000));
+                rig.clusters().inNamespace(rig.namespace.name()).withName(NAME).delete();
+                rig.awaitGone(NAME);
               });
 
       assertThat(asked).filteredOn(entry -> entry.responseCode() == FORBIDDEN).isEmpty();

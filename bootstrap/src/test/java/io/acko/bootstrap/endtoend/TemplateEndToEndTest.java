@@ -114,7 +114,7 @@ class TemplateEndToEndTest {
     await("the PDB to allow evictions after the stability window")
         .atMost(OperatorFixture.TIMEOUT)
         .until(() -> rig.allowsEviction(NAME));
-    Thread.sleep(3000);
+    IdleAssertions.advance(rig, 4); // past the debounced status update
     AuditLog.Mark quiet = controlPlane.auditLog().mark();
     IdleAssertions.advance(rig, 4);
     assertThat(rig.writes(quiet)).isEqualTo(List.of());

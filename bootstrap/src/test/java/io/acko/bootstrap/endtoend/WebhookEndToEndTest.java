@@ -18,14 +18,6 @@ import org.junit.jupiter.api.Test;
 @WithControlPlane
 class WebhookEndToEndTest {
 
-  private static WebhookFixture running(ControlPlane controlPlane) {
-    WebhookFixture rig = new WebhookFixture(controlPlane, Duration.ZERO);
-    rig.install();
-    rig.startOperator();
-    rig.awaitServing();
-    return rig;
-  }
-
   private static String scaled(WebhookFixture rig, String name, int size) {
     return errorOf(
         () ->
@@ -39,32 +31,8 @@ class WebhookEndToEndTest {
   }
 
   @Test
-  void deniesInvalidSpecWithRuleMessage(ControlPlane controlPlane) {
-    try (WebhookFixture rig = running(controlPlane)) {
-      assertThat(errorOf(() -> rig.dryRun(rig.sample("good")))).isEmpty();
-      assertThat(
-              errorOf(
-                  () ->
-                      rig.dryRun(
-                          rig.sample("bad", "replication-factor: 2", "replication-factor: 4"))))
-          .contains("denied the request")
-          .contains("replication-factor")
-          .contains("spec.aerospikeConfig.namespaces[0]");
-      assertThat(
-              errorOf(
-                  () ->
-                      rig.dryRun(
-                          rig.sample(
-                              "bad",
-                              "aerospike:ce-8.1.2.5",
-                              "aerospike/aerospike-server-enterprise:8"))))
-          .contains("spec.image");
-    }
-  }
-
-  @Test
   void validatesScaleSubresource(ControlPlane controlPlane) {
-    try (WebhookFixture rig = running(controlPlane)) {
+    try (WebhookFixture rig = WebhookFixture.running(controlPlane)) {
       rig.clusters().inNamespace(rig.namespace.name()).resource(rig.sample("scaled")).create();
       assertThat(scaled(rig, "scaled", 9)).isNotEmpty();
       rig.eventually()
@@ -113,7 +81,7 @@ class WebhookEndToEndTest {
 
   @Test
   void blocksOnlyProtectedDeletionsEvenWhenDown(ControlPlane controlPlane) {
-    try (WebhookFixture rig = running(controlPlane)) {
+    try (WebhookFixture rig = WebhookFixture.running(controlPlane)) {
       var protectedOne =
           rig.clusters()
               .inNamespace(rig.namespace.name())
@@ -145,7 +113,7 @@ class WebhookEndToEndTest {
 
   @Test
   void failsClosedWhenDown(ControlPlane controlPlane) {
-    try (WebhookFixture rig = running(controlPlane)) {
+    try (WebhookFixture rig = WebhookFixture.running(controlPlane)) {
       assertThat(rig.mutating().getWebhooks())
           .allMatch(one -> one.getFailurePolicy().equals("Fail"));
       assertThat(rig.validating().getWebhooks())
@@ -158,7 +126,7 @@ class WebhookEndToEndTest {
 
   @Test
   void installIsIdempotent(ControlPlane controlPlane) {
-    try (WebhookFixture rig = running(controlPlane)) {
+    try (WebhookFixture rig = WebhookFixture.running(controlPlane)) {
       Map<String, String> keys = rig.keys();
       List<Integer> trusted = rig.caBundleSizes();
       assertThat(trusted).hasSize(8).containsOnly(1);

@@ -76,6 +76,15 @@ final class WebhookFixture implements AutoCloseable {
     }
   }
 
+  /** Returns a fixture whose webhook is installed and serving. */
+  static WebhookFixture running(ControlPlane controlPlane) {
+    WebhookFixture rig = new WebhookFixture(controlPlane, Duration.ZERO);
+    rig.install();
+    rig.startOperator();
+    rig.awaitServing();
+    return rig;
+  }
+
   /** Objects are named after the namespace, to avoid collisions with other tests. */
   private String name() {
     return namespace.name();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Checks the files that are generated into the chart and from it. Regenerate them with {@code
  * -Dpages.write=true}.
  */
-@Tag("integration")
+@Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChartFilesTest {
   private static final String GENERATED =

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the objects that Helm renders from the chart. */
-@Tag("integration")
+@Tag("full")
 class ChartTest {
   private static final String NAME = "acko";
   private static final KubernetesSerialization YAML = new KubernetesSerialization();

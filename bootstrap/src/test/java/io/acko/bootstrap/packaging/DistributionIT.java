@@ -25,11 +25,13 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the CLI's release archive, installs it with krew and runs it in an empty environment. */
+@Tag("full")
 class DistributionIT {
   /** The fixed timestamp of the reproducible build. */
   private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");

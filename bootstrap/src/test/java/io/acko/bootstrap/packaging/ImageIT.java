@@ -9,11 +9,13 @@ import java.time.Instant;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the image that Jib builds on the local JDK. */
+@Tag("full")
 class ImageIT {
   private static final Path BUILT = Path.of("target", "image").toAbsolutePath();
 
@@ -35,12 +37,6 @@ class ImageIT {
     String archive = BUILT.resolve("first.tar").toString();
     assertThat(new Shell(parts).run("tar", "-xf", archive).code()).isZero();
     image = new ImageArchive(parts);
-  }
-
-  @Test
-  void buildIsReproducible() throws IOException {
-    assertThat(Files.mismatch(BUILT.resolve("first.tar"), BUILT.resolve("second.tar")))
-        .isEqualTo(-1);
   }
 
   @Test

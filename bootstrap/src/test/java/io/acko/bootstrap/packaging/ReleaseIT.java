@@ -14,12 +14,14 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code .ci/release} with a local registry and a temporary signing key. */
+@Tag("full")
 class ReleaseIT {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Path SCRIPT = Path.of("..", ".ci", "release").toAbsolutePath();

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that the SBOM lists exactly the shipped jars. */
+@Tag("full")
 class SbomIT {
   /** Compile-time annotations that are not needed at runtime. */
   private static final String COMPILE_ONLY = "jspecify-";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rendered file parses to the same tree and has no validation errors. */
-@Tag("slow")
+@Tag("nightly")
 class AcceptedSpecsTest extends AcceptedSpecsContract {
   @Override
   protected int count() {

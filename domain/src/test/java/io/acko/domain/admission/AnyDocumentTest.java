@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Validation is total and deterministic, even for malformed documents. */
-@Tag("slow")
+@Tag("nightly")
 class AnyDocumentTest {
   private static final long SEED = Long.getLong("admission.seed", System.nanoTime());
   private static final int DOCUMENTS = Integer.getInteger("admission.documents", 1500);

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the safety checks on clusters of up to three nodes with one, two or many bad or unknown
  * values.
  */
-@Tag("slow")
 class DisruptionGuardPropertiesTest {
   private static final String LAST = "demo-0-";
 
@@ -147,6 +146,7 @@ class DisruptionGuardPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
+  @Tag("full")
   void noSecondBadValueUnblocks(Case one) {
     List<Degradation> all = relevant(one);
     for (int i = 0; i < all.size(); i++) {

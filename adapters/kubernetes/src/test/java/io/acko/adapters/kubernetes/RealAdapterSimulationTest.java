@@ -14,6 +14,7 @@ import io.acko.adapters.testkit.apiserver.WatchStreams;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ class RealAdapterSimulationTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("nightly")
   void oraclesPassUnderTransportFaults(long seed) {
     SimulationResult wire =
         Simulation.run(Scenario.of(seed).with(RealAdapterSimulationTest::roughly));
@@ -50,6 +52,7 @@ class RealAdapterSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("full")
   void losesNoAcknowledgedWrite(long seed) {
     SimulationResult wire =
         Simulation.run(Scenario.durability(seed).with(RealAdapterSimulationTest::roughly));

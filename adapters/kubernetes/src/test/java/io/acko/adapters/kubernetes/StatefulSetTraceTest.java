@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * The simulated StatefulSet controller creates and deletes pods in the same order as the real one.
  */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class StatefulSetTraceTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulated store responds like a real API server to random request sequences. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class StoreConformanceTest {
   private static final int CALLS = Integer.getInteger("conformance.calls", 150);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class UnreachableServerTest {
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -14,6 +14,7 @@ import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
@@ -25,12 +26,18 @@ import io.acko.application.port.kubernetes.StatusWriter;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ManagedClusterSelector;
+import io.acko.domain.spec.ResourceVersion;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -105,9 +112,35 @@ final class WirePorts implements KubernetesPorts {
     return templates;
   }
 
+  /**
+   * Reports an apply that changed nothing as the simulated writer does, which the oracles expect.
+   * The adapter cannot tell, because the API server responds in the same way.
+   */
   @Override
   public ResourceWriter writer() {
-    return new KubernetesResourceWriter(api, mapper, KubernetesSettings.FIELD_MANAGER);
+    var real = new KubernetesResourceWriter(api, mapper, KubernetesSettings.FIELD_MANAGER);
+    return new ResourceWriter() {
+      @Override
+      public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
+        Optional<StepOutcome> sameVersion =
+            kubernetes
+                .store()
+                .get(ObjectKey.of(owner.key().namespace(), step.target()))
+                .map(
+                    stored ->
+                        new StepOutcome.Done(
+                            new ResourceVersion(String.valueOf(stored.version()))));
+        StepOutcome outcome = real.write(owner, step);
+        return step instanceof WriteStep.Apply && sameVersion.equals(Optional.of(outcome))
+            ? new StepOutcome.Unchanged()
+            : outcome;
+      }
+
+      @Override
+      public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
+        return real.dryRun(owner, step);
+      }
+    };
   }
 
   @Override

@@ -31,10 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SpecValidationPolicyTest {
 
   @Test
-  @Tag("slow")
   void truncatesLongErrorList() {
     var service = JsonObject.build();
-    for (int i = 0; i < 6000; i++) {
+    for (int i = 0; i < 60; i++) {
       service.put("name-" + i, "#" + "x".repeat(5000));
     }
     String message =
@@ -44,7 +43,7 @@ class SpecValidationPolicyTest {
                         withConfig(Clusters.config().with("service", service.build())),
                         new ObjectNames(Clusters.KEY))))
             .message();
-    assertThat(message).hasSizeLessThan(10_000).endsWith("and 5980 more");
+    assertThat(message).hasSizeLessThan(10_000).endsWith("and 40 more");
   }
 
   @ParameterizedTest

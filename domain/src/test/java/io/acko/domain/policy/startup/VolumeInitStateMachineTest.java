@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Explores all reachable states of a volume under kubelet delays, container restarts, operator
  * crashes and stale caches.
  */
-@Tag("slow")
+@Tag("full")
 class VolumeInitStateMachineTest {
 
   @ParameterizedTest

@@ -2,7 +2,7 @@ package io.acko.adapters.aerospike.info;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("integration")
+@Tag("full")
 class ContainerServersInfoReaderTest extends InfoProtocolReaderContract {
   @Override
   ThreeNodeCluster start() {

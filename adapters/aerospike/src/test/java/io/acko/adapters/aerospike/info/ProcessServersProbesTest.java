@@ -2,7 +2,7 @@ package io.acko.adapters.aerospike.info;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("integration")
+@Tag("full")
 class ProcessServersProbesTest extends ServerProbesContract<ProcessServers> {
   @Override
   ProcessServers start() {

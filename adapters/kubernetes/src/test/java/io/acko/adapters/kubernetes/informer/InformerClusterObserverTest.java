@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class InformerClusterObserverTest extends ClusterObserverContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class InformerTemplateRepositoryTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

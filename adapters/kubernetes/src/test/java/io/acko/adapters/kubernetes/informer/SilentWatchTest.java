@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the detection of a silently dead watch against a real API server. */
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class SilentWatchTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

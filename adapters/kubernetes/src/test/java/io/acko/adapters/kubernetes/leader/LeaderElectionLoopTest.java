@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class LeaderElectionLoopTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REQUEST = Duration.ofSeconds(1);

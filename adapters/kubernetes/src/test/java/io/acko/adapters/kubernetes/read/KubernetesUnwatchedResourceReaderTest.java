@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
   @AutoClose private final ApiContractEnvironment environment;
 

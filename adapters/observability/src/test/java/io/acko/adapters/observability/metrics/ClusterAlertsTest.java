@@ -32,10 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Evaluates the per-cluster PrometheusRule with promtool, on metrics of the
- * exporter and the operator.
+ * Evaluates the per-cluster PrometheusRule with promtool, on metrics of the exporter and the
+ * operator.
  */
-@Tag("integration")
+@Tag("full")
 class ClusterAlertsTest {
   private static final ObjectNames NAMES = new ObjectNames(Clusters.KEY);
   private static final JsonObject RULES = rules();

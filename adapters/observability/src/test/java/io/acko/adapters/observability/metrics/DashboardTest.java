@@ -35,7 +35,7 @@ class DashboardTest {
 
   @Test
   @Tag("F150")
-  @Tag("integration")
+  @Tag("full")
   void everyPanelHasDataForAHealthyCluster() throws IOException, InterruptedException {
     List<String> queries = expressions();
     assertThat(queries)
@@ -53,7 +53,7 @@ class DashboardTest {
   }
 
   @Test
-  @Tag("integration")
+  @Tag("full")
   void problemTableShowsADegradedCluster() throws IOException, InterruptedException {
     String expression =
         expressions().stream()

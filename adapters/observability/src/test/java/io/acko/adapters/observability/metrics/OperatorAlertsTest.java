@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Evaluates the operator's alerts with promtool. */
-@Tag("integration")
+@Tag("full")
 class OperatorAlertsTest {
   private static final JsonObject RULES = rules();
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";

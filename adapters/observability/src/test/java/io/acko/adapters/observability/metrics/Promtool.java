@@ -42,7 +42,9 @@ final class Promtool {
         .flatMap(group -> group.list("rules").maps().stream());
   }
 
-  /** Returns an expression with each series that the given one has had, and for how many minutes. */
+  /**
+   * Returns an expression with each series that the given one has had, and for how many minutes.
+   */
   static String ever(String expression) {
     return "count_over_time((" + expression + ")[3h:1m])";
   }
@@ -60,7 +62,10 @@ final class Promtool {
     String starts = ever(FIRING + " unless " + FIRING + " offset 1m");
     return expect(
         "sum by (alertname) (" + starts + ")",
-        JsonObject.build().put("labels", "{alertname='" + alert + "'}").put("value", times).build());
+        JsonObject.build()
+            .put("labels", "{alertname='" + alert + "'}")
+            .put("value", times)
+            .build());
   }
 
   Promtool expectNoAlert() {

@@ -14,8 +14,6 @@ import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.SeedReplay;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -76,8 +74,7 @@ final class ProfileRunner {
         FailureReport.of(
             summary,
             failed -> Scenario.of(failed.profile(), failed.seed()).wiredBy(wiring),
-            new Shrinker(Shrinker.MAX_RUNS, this::printProgress),
-            LocalDate.now(ZoneId.systemDefault()));
+            new Shrinker(Shrinker.MAX_RUNS, this::printProgress));
     out.print(report);
     out.println(count + " seeds from " + from + ": " + summary.failures() + " failed");
     out.print(summary.text());

@@ -36,7 +36,9 @@ final class EnvironmentFaults {
   private final long pace;
   private boolean over;
 
-  /** The fault types. Their names seed random streams, so renaming one changes known seeds. */
+  /**
+   * The fault types. Their names seed random streams, so renaming one changes the run of a seed.
+   */
   enum FaultType {
     WATCH_DROPPED,
     WATCH_REPEATS,

@@ -205,7 +205,7 @@ public record Scenario(
     /** Hibernates and resumes a cluster with PVCs. */
     HIBERNATION;
 
-    /** Returns the name used on the command line and in {@code seeds.txt}. */
+    /** Returns the name used on the command line. */
     public String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

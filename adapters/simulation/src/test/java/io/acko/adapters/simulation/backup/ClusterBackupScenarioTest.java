@@ -52,7 +52,7 @@ class ClusterBackupScenarioTest {
     assertThat(fixture.violations).isEmpty();
   }
 
-  @Tag("slow")
+  @Tag("full")
   @Test
   void restoresWhateverWriteTheOperatorCrashesAt() {
     int writes = bootstrap(0, CrashPoint.NOT_NOW);

@@ -9,12 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that random seeds detect each injected bug, and report nothing without one. */
-@Tag("slow")
+@Tag("nightly")
 class BugDetectionTest {
   private static final int MOST_SEEDS = 2_000;
 
@@ -42,11 +41,6 @@ class BugDetectionTest {
     System.out.printf("%s: found by %s in run %d%n", fault, found, run);
     assertThat(found).containsAnyElementsOf(fault.oracles());
     assertThat(oracles(Simulation.run(scenario(run)))).as("the same run without the bug").isEmpty();
-  }
-
-  @Test
-  void thereAreThirteen() {
-    assertThat(KnownBug.values()).hasSize(13);
   }
 
   /** Alternates between the swarm and durability profiles. */

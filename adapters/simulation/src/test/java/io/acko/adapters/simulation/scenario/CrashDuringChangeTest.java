@@ -23,12 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Crashes the operator, or drops the response, at every write of every type of change. */
-@Tag("slow")
+@Tag("full")
 class CrashDuringChangeTest {
   private static final long SEED = 1;
 
@@ -59,22 +58,6 @@ class CrashDuringChangeTest {
         "crash plan %s: %s, %d runs in %.1f s%n",
         change.text(), count, all.size(), (System.nanoTime() - began) / 1e9);
     assertThat(all).hasSizeGreaterThan(8);
-  }
-
-  @Test
-  void coversThirteenFaultFreeProfiles() {
-    assertThat(Stream.of(Profile.values()))
-        .hasSize(
-            13
-                + List.of(
-                        Profile.SWARM,
-                        Profile.SHORT,
-                        Profile.CHAOS,
-                        Profile.SPEC_FUZZ,
-                        Profile.REVERTS,
-                        Profile.DURABILITY,
-                        Profile.DELETES)
-                    .size());
   }
 
   private static Scenario crash(Profile change, long write, CrashPoint moment) {

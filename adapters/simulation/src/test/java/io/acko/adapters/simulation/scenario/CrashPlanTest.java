@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Crashes the operator, or drops the response, at every write of the basic workload. */
-@Tag("slow")
+@Tag("full")
 class CrashPlanTest {
 
   @Test

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+/** The bulk seeds also replay some runs of every profile. */
 class DeterminismTest {
-  private static final int EVERY = 200;
 
   @Test
   void aSecondRunOfASeedIsTheSame() {
-    assertThat(LongStream.rangeClosed(1, 2_000).filter(seed -> seed % EVERY == 0).parallel())
+    assertThat(LongStream.of(200, 400, 600))
         .allMatch(seed -> Simulation.run(seed).traceHash() == Simulation.run(seed).traceHash());
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Interruptions while a cluster hibernates or resumes. */
-@Tag("slow")
+@Tag("full")
 class InterruptedHibernationTest {
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostNodeTest {
   private static final Duration OUTAGE = Duration.ofMinutes(8);
 
-  @Tag("slow")
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void replacesThePodWhateverWriteTheOperatorCrashesAt(boolean localPvcs) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * <p>{@code -Dintervention.seeds=1000} runs more seeds; {@code -Dintervention.seed=7} replays one
  * with its trace.
  */
-@Tag("slow")
+@Tag("nightly")
 class ManualInterventionTest {
   private static final int SEEDS = Integer.getInteger("intervention.seeds", 40);
   private static final int FIRST = Integer.getInteger("intervention.seeds.from", 1);

@@ -17,11 +17,9 @@ import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adds and removes Aerospike namespaces with a rolling restart. */
-@Tag("slow")
 class NamespaceChangeTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(15);
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Measures the latency that the operator adds to a rolling restart, excluding pod startup,
  * migrations, the preflight and the confirmation delay.
  */
-@Tag("slow")
+@Tag("full")
 class OperatorLatencyTest {
   private static final Duration MOST = Duration.ofSeconds(2);
   private static final Duration SAMPLE = Duration.ofMillis(50);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that every oracle detects a bug injected for it. */
-@Tag("slow")
+@Tag("nightly")
 class OracleSensitivityTest {
 
   @Test

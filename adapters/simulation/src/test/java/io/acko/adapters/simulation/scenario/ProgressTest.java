@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares {@code status.progress} with what happens afterwards. */
-@Tag("slow")
 class ProgressTest {
   private static final Duration TIMEOUT = Duration.ofHours(1);
   private static final String IMAGE = "aerospike:ce-8.1.2.0";

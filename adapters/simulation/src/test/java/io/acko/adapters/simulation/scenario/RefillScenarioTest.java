@@ -32,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A restart with refill loses no record and brings none back, whatever fails during it. */
-@Tag("slow")
 class RefillScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final int DELETED = 40;
@@ -202,6 +201,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void survivesOperatorCrashAtEveryWrite() {
     long writes = new Run().crashingAt(0, CrashPoint.NOT_NOW).apply(OPERATION).writes;
     assertThat(writes).isGreaterThan(10);

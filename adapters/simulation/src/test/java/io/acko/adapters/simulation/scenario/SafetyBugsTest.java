@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that random seeds detect bugs in the safety logic. */
-@Tag("slow")
+@Tag("nightly")
 class SafetyBugsTest {
   private static final int SEEDS = Integer.getInteger("bug.seeds", 100);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * <p>{@code -Dleaf=podSpec} tests only the fields whose path contains that text.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("nightly")
 class SpecFieldCoverageTest {
   private static final String ONLY = System.getProperty("leaf", "");
 

@@ -14,6 +14,7 @@ import io.acko.domain.observation.ObservedRefill;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the oracles for deletes, wipes and system metadata detect what they are for. */
@@ -91,6 +92,7 @@ class StorageOraclesTest {
   }
 
   @Test
+  @Tag("nightly")
   void randomSeedsFindWipeAfterCrash() {
     assertThat(
             LongStream.range(1, 20)

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Volumes are initialized exactly once, despite operator crashes and pod deletions. */
@@ -158,6 +159,7 @@ class VolumeInitScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void survivesCrashAtEveryWrite() {
     Run undisturbed = new Run().crashingAt(0, CrashPoint.NOT_NOW).lived();
     assertThat(undisturbed.faults).isEmpty();

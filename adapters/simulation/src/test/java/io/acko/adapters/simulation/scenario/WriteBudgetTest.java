@@ -11,20 +11,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Limits the API server writes for creating a cluster. */
-@Tag("slow")
 class WriteBudgetTest {
   /** Usually 12 or 13; more if the servers join one by one, because each migration is reported. */
   private static final int MAX_WRITES = 14;
 
-  private static final int SEEDS = 200;
-
   @Test
   void createsClusterWithinWriteBudgetThenStaysIdle() {
+    assertWithinBudget(10);
+  }
+
+  @Test
+  @Tag("nightly")
+  void staysWithinWriteBudgetForManySeeds() {
+    assertWithinBudget(200);
+  }
+
+  private static void assertWithinBudget(int seeds) {
     int mostWrites =
-        IntStream.rangeClosed(1, SEEDS).parallel().map(WriteBudgetTest::writes).max().orElseThrow();
+        IntStream.rangeClosed(1, seeds).parallel().map(WriteBudgetTest::writes).max().orElseThrow();
 
     System.out.println(
-        "a cluster of 3 costs at most " + mostWrites + " writes over " + SEEDS + " seeds");
+        "a cluster of 3 costs at most " + mostWrites + " writes over " + seeds + " seeds");
     assertThat(mostWrites).isLessThanOrEqualTo(MAX_WRITES);
   }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the HTML pages in a real browser. {@code -Dpictures=DIRECTORY} saves screenshots. */
-@Tag("integration")
+@Tag("full")
 class BrowserRenderingTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -60,7 +60,9 @@ public final class Browser extends ChromeDriver {
    * Returns the console errors since the last call, including content security policy violations.
    */
   public List<String> consoleErrors() {
-    return manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage).toList();
+    return manage().logs().get(LogType.BROWSER).getAll().stream()
+        .map(LogEntry::getMessage)
+        .toList();
   }
 
   /** Saves a screenshot of the whole page, or only of what fits the screen. */

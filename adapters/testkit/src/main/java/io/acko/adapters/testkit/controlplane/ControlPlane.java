@@ -30,11 +30,6 @@ public interface ControlPlane extends AutoCloseable {
   /** Returns the path of kubectl, if available. */
   Optional<Path> kubectl();
 
-  /** Starts a separate control plane for a destructive test. The caller must close it. */
-  default ControlPlane another() {
-    throw MissingPrerequisite.feature("a second control plane", this);
-  }
-
   default AuditLog auditLog() {
     throw MissingPrerequisite.feature("an audit log", this);
   }

@@ -8,13 +8,16 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/**
- * Starts the shared control plane on first use, restores it after each test class, and closes it at
- * the end.
- */
+/** Starts a control plane on first use: one for the JVM, and one for each exclusive test class. */
 public final class ControlPlaneExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(ControlPlaneExtension.class);
+
+  /**
+   * Not in JUnit's root store, which ends with each class if Surefire uses several JVMs. A local
+   * control plane stops in its shutdown hook, and K3s through the reaper of Testcontainers.
+   */
+  private static final SharedControlPlane OF_THIS_JVM = new SharedControlPlane();
 
   @Override
   public void beforeAll(ExtensionContext context) {
@@ -42,8 +45,11 @@ public final class ControlPlaneExtension
   }
 
   private static SharedControlPlane shared(ExtensionContext context) {
+    WithControlPlane options = context.getRequiredTestClass().getAnnotation(WithControlPlane.class);
+    if (options == null || !options.exclusive()) {
+      return OF_THIS_JVM;
+    }
     return context
-        .getRoot()
         .getStore(NAMESPACE)
         .computeIfAbsent(
             SharedControlPlane.class, key -> new SharedControlPlane(), SharedControlPlane.class);

@@ -2,11 +2,14 @@ package io.acko.adapters.testkit.controlplane;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Selects the first available control plane: a given kubeconfig, K3s in Docker, or the built
- * binaries.
+ * Selects the first available control plane: a given kubeconfig, the programs on the PATH, or K3s
+ * in Docker.
  */
 final class ControlPlaneSelector {
   private ControlPlaneSelector() {}
@@ -23,15 +26,21 @@ final class ControlPlaneSelector {
     if (given.isPresent() && ControlPlaneSettings.allows(ControlPlaneSettings.Source.KUBECONFIG)) {
       return given(seenFromRoot(given.get()));
     }
+    String reason = "the selected source is unavailable";
+    if (ControlPlaneSettings.allows(ControlPlaneSettings.Source.LOCAL)) {
+      List<String> missing = LocalControlPlane.missingPrograms();
+      if (missing.isEmpty()) {
+        return new Outcome.Running(LocalControlPlane.start());
+      }
+      reason = "the PATH lacks " + String.join(", ", missing) + " (see .ci/tools)";
+    }
     if (ControlPlaneSettings.allows(ControlPlaneSettings.Source.K3S)) {
       Optional<ControlPlane> k3s = k3s();
       if (k3s.isPresent()) {
         return new Outcome.Running(k3s.get());
       }
     }
-    return ControlPlaneSettings.allows(ControlPlaneSettings.Source.BUILT)
-        ? built()
-        : new Outcome.Absent("the selected source is unavailable");
+    return new Outcome.Absent(reason);
   }
 
   private static Outcome given(Path kubeconfig) {
@@ -42,7 +51,11 @@ final class ControlPlaneSelector {
 
   /** Maven runs tests in the module directory, but the path is relative to the project root. */
   private static Path seenFromRoot(Path file) {
-    return ProgramBuild.projectRoot().map(root -> root.resolve(file)).orElse(file);
+    return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+        .filter(folder -> Files.isDirectory(folder.resolve(".mvn")))
+        .findFirst()
+        .map(root -> root.resolve(file))
+        .orElse(file);
   }
 
   private static Optional<ControlPlane> k3s() {
@@ -56,14 +69,6 @@ final class ControlPlaneSelector {
       log("K3s did not start: " + failure.getMessage());
       return Optional.empty();
     }
-  }
-
-  private static Outcome built() {
-    return switch (ProgramBuild.programs(ControlPlaneSettings.mayBuild())) {
-      case ProgramBuild.Outcome.Built(Path folder) ->
-          new Outcome.Running(BuiltControlPlane.start(folder));
-      case ProgramBuild.Outcome.Absent(String reason) -> new Outcome.Absent(reason);
-    };
   }
 
   private static void log(String line) {

@@ -1,9 +1,6 @@
 package io.acko.adapters.testkit.controlplane;
 
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -16,8 +13,8 @@ public final class ControlPlaneSettings {
   /** The kinds of control plane. */
   enum Source {
     KUBECONFIG,
-    K3S,
-    BUILT
+    LOCAL,
+    K3S
   }
 
   static Optional<Path> kubeconfig() {
@@ -33,10 +30,6 @@ public final class ControlPlaneSettings {
     return source().map(source::equals).orElse(true);
   }
 
-  static boolean mayBuild() {
-    return text("control-plane.build").map(Boolean::parseBoolean).orElse(true);
-  }
-
   static boolean required() {
     return Boolean.getBoolean("control-plane.required");
   }
@@ -49,15 +42,6 @@ public final class ControlPlaneSettings {
   /** Returns the K3s image, which the end-to-end suite also uses. */
   public static String k3sImage() {
     return text("control-plane.k3s-image").orElse(DEFAULT_K3S_IMAGE);
-  }
-
-  static Optional<Path> onPath(String program) {
-    return Arrays.stream(
-            Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, program))
-        .filter(Files::isExecutable)
-        .findFirst();
   }
 
   private static Optional<String> text(String property) {

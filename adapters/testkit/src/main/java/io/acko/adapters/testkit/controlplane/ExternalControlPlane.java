@@ -1,5 +1,6 @@
 package io.acko.adapters.testkit.controlplane;
 
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ record ExternalControlPlane(Path kubeconfig) implements ControlPlane {
 
   @Override
   public Optional<Path> kubectl() {
-    return ControlPlaneSettings.onPath("kubectl");
+    return RequiredPrograms.find("kubectl");
   }
 
   @Override

@@ -32,7 +32,7 @@ final class Flags {
         "--log-level=warn");
   }
 
-  static List<String> apiServer(BuiltFiles files, int port, int etcdPort) {
+  static List<String> apiServer(ControlPlaneFiles files, int port, int etcdPort) {
     return List.of(
         "--etcd-servers=" + etcdAddress(etcdPort),
         "--bind-address=" + HOST,
@@ -61,7 +61,7 @@ final class Flags {
         "--audit-log-maxsize=" + AUDIT_LOG_MEGABYTES);
   }
 
-  static List<String> controllers(BuiltFiles files, Path kubeconfig) {
+  static List<String> controllers(ControlPlaneFiles files, Path kubeconfig) {
     return List.of(
         "--kubeconfig=" + kubeconfig,
         // Without kubelets, the node lifecycle controller would mark every node unreachable.

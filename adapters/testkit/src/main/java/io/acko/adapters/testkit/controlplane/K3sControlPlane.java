@@ -1,6 +1,7 @@
 package io.acko.adapters.testkit.controlplane;
 
 import com.github.dockerjava.api.DockerClient;
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class K3sControlPlane implements ControlPlane {
     command.add("--kube-apiserver-arg=audit-log-path=" + LOG);
     command.add("--kube-apiserver-arg=audit-log-maxsize=4096");
     container.setCommandParts(command.toArray(String[]::new));
-    container.withCopyToContainer(Transferable.of(BuiltFiles.AUDIT_POLICY), POLICY);
+    container.withCopyToContainer(Transferable.of(ControlPlaneFiles.AUDIT_POLICY), POLICY);
     // A port chosen by Docker would change on restart.
     container.setPortBindings(List.of(port + ":" + API_PORT));
     container.start();
@@ -66,7 +67,7 @@ final class K3sControlPlane implements ControlPlane {
 
   @Override
   public Optional<Path> kubectl() {
-    return ControlPlaneSettings.onPath("kubectl");
+    return RequiredPrograms.find("kubectl");
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.acko.adapters.testkit.controlplane;
 
 import org.jspecify.annotations.Nullable;
 
-/** The control plane shared by all tests in this JVM. Startup is attempted only once. */
+/** A control plane that several tests share. Startup is attempted only once. */
 final class SharedControlPlane implements AutoCloseable {
   private ControlPlaneSelector.@Nullable Outcome outcome;
   private @Nullable RuntimeException failure;

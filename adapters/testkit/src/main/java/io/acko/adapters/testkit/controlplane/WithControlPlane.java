@@ -13,11 +13,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Marks tests that need a real control plane, and injects the shared {@link ControlPlane} into
  * their parameters. Without one, the tests are skipped, or fail with {@code
  * -Dcontrol-plane.required=true}.
+ *
+ * <p>The tests belong to the full tier. A test of another tier uses {@link ControlPlaneExtension}
+ * directly.
  */
 @Documented
 @Inherited
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
+@Tag("full")
 @Tag("control-plane")
 @ExtendWith(ControlPlaneExtension.class)
-public @interface WithControlPlane {}
+public @interface WithControlPlane {
+  /**
+   * Whether the class gets a new control plane instead of the shared one. It needs one if it stops
+   * the API server, changes CRDs, installs the operator or depends on all namespaces.
+   */
+  boolean exclusive() default false;
+}

@@ -49,7 +49,8 @@ class ControlPlaneSelectorTest {
   void skipsTestsWithoutControlPlane() {
     set("control-plane.required", "false");
 
-    assertThat(MissingPrerequisite.controlPlane("no Go")).isInstanceOf(TestAbortedException.class);
+    assertThat(MissingPrerequisite.controlPlane("no etcd"))
+        .isInstanceOf(TestAbortedException.class);
   }
 
   @Test
@@ -57,9 +58,9 @@ class ControlPlaneSelectorTest {
     set("control-plane.required", "true");
 
     try {
-      var _ = MissingPrerequisite.controlPlane("no Go");
+      var _ = MissingPrerequisite.controlPlane("no etcd");
     } catch (AssertionFailedError failure) {
-      assertThat(failure).hasMessageContaining("required").hasMessageContaining("no Go");
+      assertThat(failure).hasMessageContaining("required").hasMessageContaining("no etcd");
       return;
     }
     throw new AssertionError("expected a failure, because a control plane is required");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-@WithControlPlane
+@WithControlPlane(exclusive = true)
 class ControlPlaneTest {
   private static final String AGENT = "control-plane-test/1";
 

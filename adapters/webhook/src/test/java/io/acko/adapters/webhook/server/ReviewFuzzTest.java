@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("nightly")
 class ReviewFuzzTest {
   private static final int MUTATIONS = 500;
   private static final List<String> PATHS =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The time limit for a request applies to a whole JVM. This test therefore starts its own, because
  * a short limit would also cut off the requests of other tests on a busy machine.
  */
-@Tag("slow")
+@Tag("full")
 class SlowClientTest {
 
   private static final String HEAD =

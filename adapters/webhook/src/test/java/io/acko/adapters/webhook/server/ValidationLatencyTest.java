@@ -15,14 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/**
- * Reports validation latency at 200 requests per second. Enable it with {@code -Dbenchmark=true}.
- * It fails only on a missing response.
- */
-@Tag("benchmark")
-@EnabledIfSystemProperty(named = "benchmark", matches = "true")
+/** Reports validation latency at 200 requests per second. It fails only on a missing response. */
+@Tag("nightly")
 class ValidationLatencyTest {
   private static final int PER_SECOND = 200;
   private static final int CONNECTIONS = 8;

@@ -1,13 +1,11 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
-import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.CounterfactualRun;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
 import io.acko.adapters.simulation.scenario.shrink.ShrinkReport;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -15,13 +13,12 @@ import java.util.stream.Collectors;
 
 /** Formats a failed seed with the commands to replay and shrink it. */
 public final class FailureReport {
-  private static final String SEEDS = "adapters/simulation/src/test/resources/seeds.txt";
   private static final int SHRUNK = 2;
 
   private FailureReport() {}
 
   /** Returns a short report of one failure. */
-  public static String of(SimulationResult failed, LocalDate today) {
+  public static String of(SimulationResult failed) {
     String arguments = failed.profile().text() + " --seed " + failed.seed();
     return String.join(
         "\n",
@@ -32,22 +29,13 @@ public final class FailureReport {
         "  commit:  " + BuildCommit.ofThisBuild(),
         "  replay:  bootstrap/bin/acko simulate --profile " + arguments,
         "  shrink:  bootstrap/bin/acko simulate --profile " + arguments + " --shrink",
-        "  regression: add this line to " + SEEDS + ":",
-        "  " + line(failed, today),
         "");
-  }
-
-  /** Returns the line for {@code seeds.txt}. */
-  private static String line(SimulationResult failed, LocalDate today) {
-    String why =
-        failed.violations().stream().map(OracleViolation::oracle).findFirst().orElse("nothing");
-    return failed.profile().text() + " " + failed.seed() + " " + today + " " + why;
   }
 
   /** Returns the report with the shrunk run and its regression test. */
   public static String shrunk(
-      SimulationResult failed, Supplier<Scenario> scenario, Shrinker shrinker, LocalDate today) {
-    return of(failed, today)
+      SimulationResult failed, Supplier<Scenario> scenario, Shrinker shrinker) {
+    return of(failed)
         + CounterfactualRun.of(failed, scenario.get())
             .map(second -> "  " + second.text() + "\n")
             .orElse("")
@@ -59,16 +47,12 @@ public final class FailureReport {
 
   /** Reports the first failures. Shrinks only a few, since each takes up to a minute. */
   public static String of(
-      SeedRunSummary summary,
-      Function<SimulationResult, Scenario> scenario,
-      Shrinker shrinker,
-      LocalDate today) {
+      SeedRunSummary summary, Function<SimulationResult, Scenario> scenario, Shrinker shrinker) {
     List<SimulationResult> failed = summary.failed();
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < failed.size(); i++) {
       SimulationResult one = failed.get(i);
-      text.append(
-          i < SHRUNK ? shrunk(one, () -> scenario.apply(one), shrinker, today) : of(one, today));
+      text.append(i < SHRUNK ? shrunk(one, () -> scenario.apply(one), shrinker) : of(one));
     }
     return text.toString();
   }

@@ -9,7 +9,7 @@ import io.acko.domain.spec.ClusterSpec;
 import org.junit.jupiter.api.Tag;
 
 /** Checks that the simulated server starts with every spec that admission accepts. */
-@Tag("slow")
+@Tag("nightly")
 class AllowedSpecsStartTest extends AcceptedSpecsContract {
   @Override
   protected int count() {

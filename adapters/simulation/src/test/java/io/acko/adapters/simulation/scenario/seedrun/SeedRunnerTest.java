@@ -16,7 +16,6 @@ import io.acko.adapters.simulation.scenario.shrink.Shrinker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SeedRunnerTest {
-  private static final LocalDate DAY = LocalDate.of(2026, 11, 30);
 
   /** Every odd seed writes without the lease. */
   private static Scenario scenario(long seed) {
@@ -82,10 +80,9 @@ class SeedRunnerTest {
             .failed()
             .getFirst();
 
-    assertThat(FailureReport.shrunk(failed, () -> scenario(1), new Shrinker(), DAY))
+    assertThat(FailureReport.shrunk(failed, () -> scenario(1), new Shrinker()))
         .contains(
             "acko simulate --profile basic --seed 1\n",
-            "basic 1 2026-11-30 ",
             "choices left",
             "VIOLATION",
             "void hasNoViolations()")

@@ -9,7 +9,7 @@ import io.acko.adapters.testkit.bench.BenchmarkResults;
 import io.acko.adapters.testkit.bench.FleetBenchmark;
 import io.acko.adapters.testkit.bench.FleetMeasurement;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.adapters.testkit.controlplane.ControlPlaneExtension;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -17,13 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Asserts the request budgets. Times and sizes are only printed. */
-@WithControlPlane
-class BenchmarkTest {
+@ExtendWith(ControlPlaneExtension.class)
+@Tag("nightly")
+class BenchmarkIT {
   private static final int WRITES_TO_CREATE = 12;
 
   /** The budget is eight. A loaded machine needs more status updates. */
@@ -55,7 +57,6 @@ class BenchmarkTest {
 
   /** Runs with the memory limit of the chart, unless {@code bench.memory} sets another one. */
   @Test
-  @EnabledIfSystemProperty(named = "bench.clusters", matches = ".+")
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void manyClustersCostNoWritesWhileIdle(ControlPlane controlPlane) {
     FleetBenchmark benchmark =
@@ -66,7 +67,7 @@ class BenchmarkTest {
             System.out::println);
     List<FleetMeasurement> fleets = new ArrayList<>();
     benchmark.measure(
-        Stream.of(System.getProperty("bench.clusters").split(",", -1))
+        Stream.of(System.getProperty("bench.clusters", "50").split(",", -1))
             .map(Integer::valueOf)
             .toList(),
         fleet -> {

@@ -1,16 +1,17 @@
 package io.acko.adapters.testkit.controlplane;
 
+import io.acko.adapters.testkit.cluster.RequiredPrograms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A control plane that runs the binaries built by {@code control-plane/build}. */
-final class BuiltControlPlane implements ControlPlane {
+/** A control plane that runs its programs as child processes, from the PATH. */
+final class LocalControlPlane implements ControlPlane {
   private static final String API_SERVER = "kube-apiserver";
 
-  private final Path programs;
   private final TokenReviewer reviewer = TokenReviewer.start();
-  private final BuiltFiles files = BuiltFiles.create(reviewer.address());
+  private final ControlPlaneFiles files = ControlPlaneFiles.create(reviewer.address());
   private final int etcdPort = FreePort.next();
   private final int port = FreePort.next();
   private final String address = Flags.apiServerAddress(port);
@@ -20,12 +21,21 @@ final class BuiltControlPlane implements ControlPlane {
   private final Thread shutdownHook = new Thread(this::remove, "control plane shutdown");
   private boolean closed;
 
-  private BuiltControlPlane(Path programs) {
-    this.programs = programs;
+  private LocalControlPlane() {}
+
+  /** Returns the required programs that are not on the PATH. */
+  static List<String> missingPrograms() {
+    return Stream.of("etcd", API_SERVER, "kube-controller-manager", "kube-scheduler", "kubectl")
+        .filter(name -> RequiredPrograms.find(name).isEmpty())
+        .toList();
   }
 
-  static BuiltControlPlane start(Path programs) {
-    BuiltControlPlane controlPlane = new BuiltControlPlane(programs);
+  private static Path program(String name) {
+    return RequiredPrograms.find(name).orElseThrow();
+  }
+
+  static LocalControlPlane start() {
+    LocalControlPlane controlPlane = new LocalControlPlane();
     try {
       controlPlane.startAll();
       return controlPlane;
@@ -40,12 +50,11 @@ final class BuiltControlPlane implements ControlPlane {
   private void startAll() {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     List<String> flags = Flags.etcd(files.folder().resolve("etcd"), etcdPort, FreePort.next());
-    processes.start(programs.resolve("etcd"), flags);
+    processes.start(program("etcd"), flags);
     processes.awaitPort("etcd", etcdPort);
     startApiServer();
-    processes.start(
-        programs.resolve("kube-controller-manager"), Flags.controllers(files, kubeconfig));
-    processes.start(programs.resolve("kube-scheduler"), Flags.scheduler(kubeconfig));
+    processes.start(program("kube-controller-manager"), Flags.controllers(files, kubeconfig));
+    processes.start(program("kube-scheduler"), Flags.scheduler(kubeconfig));
     processes.await(
         "kube-controller-manager",
         "the default namespace",
@@ -53,13 +62,8 @@ final class BuiltControlPlane implements ControlPlane {
   }
 
   @Override
-  public ControlPlane another() {
-    return start(programs);
-  }
-
-  @Override
   public String description() {
-    return "the built control plane at " + address;
+    return "the local control plane at " + address;
   }
 
   @Override
@@ -74,7 +78,7 @@ final class BuiltControlPlane implements ControlPlane {
 
   @Override
   public Optional<Path> kubectl() {
-    return Optional.of(programs.resolve("kubectl"));
+    return Optional.of(program("kubectl"));
   }
 
   @Override
@@ -90,7 +94,7 @@ final class BuiltControlPlane implements ControlPlane {
   @Override
   public synchronized void startApiServer() {
     if (apiServer().isEmpty()) {
-      processes.start(programs.resolve(API_SERVER), Flags.apiServer(files, port, etcdPort));
+      processes.start(program(API_SERVER), Flags.apiServer(files, port, etcdPort));
       processes.awaitPort(API_SERVER, port);
       processes.await(API_SERVER, "/readyz", () -> probe.isThere("/readyz"));
     }

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The directory with a control plane's data, logs and configuration. */
-record BuiltFiles(Path folder, String adminToken) {
+record ControlPlaneFiles(Path folder, String adminToken) {
   static final String AUDIT_POLICY =
       """
       apiVersion: audit.k8s.io/v1
@@ -24,10 +24,10 @@ record BuiltFiles(Path folder, String adminToken) {
       - level: Metadata
       """;
 
-  static BuiltFiles create(String reviewerAddress) {
+  static ControlPlaneFiles create(String reviewerAddress) {
     try {
       Path folder = Files.createTempDirectory("acko-control-plane-");
-      BuiltFiles files = new BuiltFiles(folder, UUID.randomUUID().toString());
+      ControlPlaneFiles files = new ControlPlaneFiles(folder, UUID.randomUUID().toString());
       Files.writeString(files.auditPolicy(), AUDIT_POLICY);
       Files.createFile(files.auditLog());
       Files.writeString(files.tokens(), files.adminToken + ",admin,admin,\"system:masters\"\n");

@@ -1,0 +1,53 @@
+package io.acko.adapters.simulation.scenario.seedrun;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs many seeds. {@code -Dseeds=20000} and {@code -Dseeds.from=2001} set the range. */
+@Tag("nightly")
+class BulkSeedsTest {
+  private static final long FROM = Long.getLong("seeds.from", 1);
+  private static final long SEEDS = Long.getLong("seeds", 2_000);
+
+  /** A shorter run can miss a rare situation by chance. */
+  private static final long MIN_SEEDS_FOR_COVERAGE = 1_000;
+
+  private static final List<String> REQUIRED_COVERAGE =
+      List.of(
+          "event: PermanentError",
+          "event: CircuitBreakerActive",
+          "event: CircuitBreakerHalfOpen",
+          "event: ReconcileRecovered",
+          "event: RackScaled",
+          "closed: InputChanged",
+          "closed: Forced",
+          "closed: TrialSucceeded",
+          "response: 409",
+          "response: 429",
+          "response: 500",
+          "response: 503",
+          "response: none",
+          "deleted clusters",
+          "operator crashes",
+          "dropped watches",
+          "clock changes",
+          "delayed writes",
+          "upgrades",
+          "refills",
+          "cold starts with records",
+          "failed reads",
+          "fencing writes");
+
+  @Test
+  void allSeedsPassAndReachTheRequiredSituations() {
+    SeedRunSummary summary = RandomSeedsTest.assertSeedsPass(FROM, SEEDS);
+
+    System.out.println("coverage: " + summary.coverage());
+    if (SEEDS >= MIN_SEEDS_FOR_COVERAGE) {
+      assertThat(summary.coverage().keySet()).containsAll(REQUIRED_COVERAGE);
+    }
+  }
+}
