@@ -565,6 +565,14 @@ spec:
                       \ it, such a change of the image is rejected. Keep it until\
                       \ the rolling restart has completed."
                     type: "string"
+                  cacheNamespaces:
+                    description: "Aerospike namespaces whose records may be lost at\
+                      \ any time. No node drain, restart, scale-down or other change\
+                      \ waits to protect them, as if acko.io/allow-data-loss always\
+                      \ named them."
+                    items:
+                      type: "string"
+                    type: "array"
                   canary:
                     description: "Pause each rolling restart after the first pod until\
                       \ you approve it with the acko.io/approve-canary annotation;\

@@ -81,7 +81,7 @@ class SimulateCommandTest {
     assertThat(result.code()).isZero();
     assertThat(result.out())
         .startsWith("3 seeds from 19: 0 failed")
-        .contains("  basic", "  durability");
+        .contains(" short", " durability");
   }
 
   @Test

@@ -6,15 +6,15 @@ import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.RecordedDefaults;
 import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 
 /**
  * Fills the unset fields of a cluster's spec from its template. It first adds what the cluster's
- * objects record: the default {@code cluster-name}, and the parts of a lost status.
+ * objects record: its defaults, and the parts of a lost status.
  */
 public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();
@@ -41,7 +41,7 @@ public final class TemplateResolvingObserver implements ClusterObserver {
     return cluster
         .resource()
         .withStatus(StatusBackup.restore(cluster))
-        .withDefaultClusterName(DefaultClusterName.of(cluster));
+        .withDefaults(RecordedDefaults.of(cluster));
   }
 
   /** Returns the resource with its template applied, as a reconcile sees it. */

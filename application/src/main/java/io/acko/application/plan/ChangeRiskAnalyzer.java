@@ -1,5 +1,6 @@
 package io.acko.application.plan;
 
+import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
@@ -53,7 +54,24 @@ public final class ChangeRiskAnalyzer {
       }
     }
     hibernation(select(pods, PodImpact.Action.HIBERNATE));
+    // The running pods keep their policy until this change has restarted them.
+    boolean restarts = !select(pods, PodImpact.Action.RESTART).isEmpty();
+    (restarts ? Stream.of(before, desired) : Stream.of(desired))
+        .filter(spec -> spec.size() > 1)
+        .flatMap(spec -> ConflictResolution.byGeneration(spec, names.defaults()).stream())
+        .forEach(this::staleCopyWins);
     return List.copyOf(found);
+  }
+
+  private void staleCopyWins(String namespace) {
+    found.add(
+        new ChangeRisk(
+            ChangeRisk.Type.DATA_LOSS,
+            "namespace " + namespace,
+            ConflictResolution.RISK
+                + "; "
+                + ConflictResolution.REMEDY
+                + ". With spec.enableDynamicConfigUpdate, that needs no restart"));
   }
 
   private void changes(List<ParameterChange> changes) {

@@ -1,10 +1,13 @@
 package io.acko.application.plan;
 
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.status.OperationState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +27,8 @@ public final class DeletedRecordRisks {
       ObservedCluster cluster,
       List<PodImpact> pods,
       Optional<OperationState> operation,
-      boolean simulated) {
+      boolean simulated,
+      Instant now) {
     ClusterResource resource = cluster.resource();
     if (has(pods, PodImpact.Action.HIBERNATE)) {
       return risks(
@@ -40,6 +44,28 @@ public final class DeletedRecordRisks {
         "the restart can bring deleted records back; to prevent it, " + DeletedRecords.REMEDY;
     if (!has(pods, PodImpact.Action.RESTART)) {
       return Stream.empty();
+    }
+    List<String> kept = PlannedRefills.prevented(cluster, now);
+    if (!kept.isEmpty()) {
+      // The ID of a change differs between a simulated and a real cluster.
+      return risks(
+          kept,
+          "lacks the pods or the room for all replicas during a refill, so the pods keep their storage and deleted records can return. Add a pod first. Without it, a crash during a refill can lose records"
+              + (simulated
+                  ? ""
+                  : ". Before you apply the change, " + DataLossOverride.of(resource).hint(kept)));
+    }
+    List<ChangeRisk> accepted =
+        DeletedRecords.withoutSpareNode(resource.spec(), resource.names())
+            .map(
+                name ->
+                    new ChangeRisk(
+                        ChangeRisk.Type.DATA_LOSS,
+                        "namespace " + name,
+                        "has no more pods than replicas, so a crash during the refill that you have allowed can lose records"))
+            .toList();
+    if (!accepted.isEmpty()) {
+      return accepted.stream();
     }
     return simulated
         ? risks(

@@ -10,6 +10,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.OperationState;
 import java.util.ArrayList;
@@ -108,7 +109,10 @@ public final class PodImpactAnalyzer {
             : config.map(PodImpactAnalyzer::action).orElse(PodImpact.Action.UNCHANGED);
     if (action == PodImpact.Action.RESTART
         && PlannedRefills.isRequested(desired, names, operation, pod)) {
-      why.add("it returns empty and is refilled from the other replicas");
+      why.add(
+          DeletedRecords.withoutSpareNode(desired, names).findAny().isEmpty()
+              ? "it returns empty and is refilled from the other replicas"
+              : "it is refilled only if data loss is allowed, and otherwise keeps its storage");
     }
     return new PodImpact(pod.name(), action, why);
   }

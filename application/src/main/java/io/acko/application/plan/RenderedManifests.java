@@ -15,6 +15,7 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -64,7 +65,7 @@ public record RenderedManifests(
     ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
     ClusterResource running =
         fresh(resource.key(), resource.uid(), spec)
-            .withDefaultClusterName(resource.defaultClusterName())
+            .withDefaults(resource.defaults())
             .with(resource.template());
     ReconcileDecision decision = planner.plan(withoutObjects(running), now);
     List<Manifest> objects =
@@ -109,7 +110,7 @@ public record RenderedManifests(
             Collections.emptySortedMap(),
             spec,
             ClusterStatus.NONE)
-        .withDefaultClusterName(DefaultClusterName.unique(key));
+        .withDefaults(ClusterDefaults.latest(DefaultClusterName.unique(key)));
   }
 
   public static ObservedCluster withoutObjects(ClusterResource resource) {

@@ -135,7 +135,7 @@ public final class PlanCluster {
                 new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names())
                     .of(pods, configuration).stream(),
                 DeletedRecordRisks.of(
-                    withNodeInfo, pods, next.stateAlways().operation(), simulated))
+                    withNodeInfo, pods, next.stateAlways().operation(), simulated, now))
             .toList());
   }
 
@@ -190,6 +190,6 @@ public final class PlanCluster {
             stored.annotations(),
             desiredSpec,
             stored.status())
-        .withDefaultClusterName(stored.defaultClusterName());
+        .withDefaults(stored.defaults());
   }
 }

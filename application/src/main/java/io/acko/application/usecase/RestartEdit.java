@@ -3,9 +3,13 @@ package io.acko.application.usecase;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.EffectiveSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.spec.OperationKind;
+import io.acko.domain.state.storage.DeletedRecords;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,8 +43,26 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
           "has no pod " + String.join(", ", unknownPods) + " in its status",
           "specify one of " + names(stored) + ", or omit the names to restart all pods");
     }
+    List<String> kept = withoutSpareNode(stored);
+    if (!kept.isEmpty()) {
+      return new Reject(
+          "has no more pods than namespace "
+              + String.join(", ", kept)
+              + " has replicas, so the pods would keep their storage",
+          "add a pod first, or restart without --refill");
+    }
     return new Change(
         stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
+  }
+
+  private List<String> withoutSpareNode(JsonObject stored) {
+    JsonObject template = stored.map("status").map("templateSnapshot").map("spec");
+    ObjectNames names = new ObjectNames(new ClusterKey("any", "any"));
+    ClusterSpec spec =
+        ClusterSpec.read(
+            EffectiveSpec.of(stored.map("spec"), template, names)
+                .with(OPERATIONS, JsonArray.of(operation())));
+    return DeletedRecords.withoutSpareNode(spec, names).filter(_ -> refill).toList();
   }
 
   private JsonObject operation() {

@@ -241,6 +241,7 @@ class StaleCacheGuardTest {
         TestCluster.stable(spec).replicas("demo-2", 3).without("demo-2-3").observed();
     List<WriteStep> steps = reconciliation.plan(view, world.now()).plan().steps();
     assertThat(steps)
+        .filteredOn(step -> step.target().kind() != ObjectKind.CONFIG_MAP)
         .noneMatch(WriteStep::requiresFreshRead)
         .anyMatch(step -> step.target().name().equals("demo-2"));
     latest = _ -> new Read(ObservedResourceVersions.NONE);

@@ -2,6 +2,7 @@ package io.acko.application.usecase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -12,6 +13,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RestartEditTest {
   private static final RestartEdit ALL = new RestartEdit("new", List.of(), false);
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "3, false"})
+  void refusesARefillWithoutASpareNode(int size, boolean refused) {
+    JsonObject stored =
+        Doc.of(
+            """
+ {spec: {size: %d, image: "aerospike:ce-8.1.2.0",
+   storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi}}, aerospike: {path: /data}}]},
+   aerospikeConfig: {namespaces: [{name: test, storage-engine: {type: device, file: /data/a, filesize: 1G}}]}}}
+ """
+                .formatted(size));
+
+    assertThat(new RestartEdit("new", List.of(), true).on(stored) instanceof SpecEdit.Reject)
+        .isEqualTo(refused);
+  }
 
   @Test
   void addsOperationForAllOrNamedPods() {

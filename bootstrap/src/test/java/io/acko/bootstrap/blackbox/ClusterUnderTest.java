@@ -238,11 +238,11 @@ final class ClusterUnderTest implements AutoCloseable {
   }
 
   /** Only a StatefulSet's pods have this label; the preflight pod does not. */
-  private FilterWatchListDeletable<Pod, PodList, PodResource> databasePods() {
+  FilterWatchListDeletable<Pod, PodList, PodResource> databasePods() {
     return client.pods().inNamespace(namespace()).withLabel("statefulset.kubernetes.io/pod-name");
   }
 
-  private List<String> readyIps() {
+  List<String> readyIps() {
     return databasePods().list().getItems().stream()
         .filter(PodHistory::isReady)
         .map(pod -> pod.getStatus().getPodIP())

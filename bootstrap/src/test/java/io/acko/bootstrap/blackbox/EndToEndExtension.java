@@ -1,8 +1,5 @@
 package io.acko.bootstrap.blackbox;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -12,17 +9,20 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class EndToEndExtension implements ParameterResolver, AfterEachCallback {
   private static final ExtensionContext.Namespace STORE =
       ExtensionContext.Namespace.create(EndToEndExtension.class);
-  private static final Path REPORTS = Path.of("target", "e2e");
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return parameter.getParameter().getType() == ClusterUnderTest.class;
+    Class<?> type = parameter.getParameter().getType();
+    return type == ClusterUnderTest.class || type == Installation.class;
   }
 
   /** JUnit closes the values of a store when its context ends. */
   @Override
-  public ClusterUnderTest resolveParameter(ParameterContext parameter, ExtensionContext context) {
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     Installation installation = installation(context);
+    if (parameter.getParameter().getType() == Installation.class) {
+      return installation;
+    }
     return context
         .getStore(STORE)
         .computeIfAbsent(
@@ -32,14 +32,12 @@ final class EndToEndExtension implements ParameterResolver, AfterEachCallback {
   }
 
   @Override
-  public void afterEach(ExtensionContext context) throws IOException {
+  public void afterEach(ExtensionContext context) {
     ClusterUnderTest cluster =
         context.getStore(STORE).get(ClusterUnderTest.class, ClusterUnderTest.class);
     if (cluster != null && context.getExecutionException().isPresent()) {
-      Path file = REPORTS.resolve(context.getRequiredTestMethod().getName() + ".txt");
-      Files.createDirectories(REPORTS);
-      Files.writeString(file, installation(context).describe(cluster.namespace()));
-      System.err.println("Objects and logs of the failed test: " + file.toAbsolutePath());
+      installation(context)
+          .saveReport(context.getRequiredTestMethod().getName(), cluster.namespace());
     }
   }
 

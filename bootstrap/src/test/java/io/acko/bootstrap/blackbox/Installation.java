@@ -36,6 +36,7 @@ import org.testcontainers.k3s.K3sContainer;
  */
 final class Installation implements AutoCloseable {
   private static final Path DEPLOY = Path.of("deploy");
+  private static final Path REPORTS = Path.of("target", "e2e");
   private static final int LOG_LINES = 200;
 
   private final Optional<K3sContainer> k3s;
@@ -63,6 +64,17 @@ final class Installation implements AutoCloseable {
 
   KubernetesClient client() {
     return client;
+  }
+
+  KubernetesClient clientWithoutRetries() {
+    return client
+        .newClient(new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build())
+        .adapt(KubernetesClient.class);
+  }
+
+  /** Deletes every operator pod with the shortest grace period. The Deployment replaces them. */
+  void killOperator() {
+    operatorPods().forEach(pod -> client.resource(pod).withGracePeriod(1).delete());
   }
 
   /** Returns the path of a kubeconfig for the CLI. */
@@ -131,8 +143,20 @@ final class Installation implements AutoCloseable {
         .getItems();
   }
 
+  /** Saves the objects and logs of a namespace after a failure. */
+  void saveReport(String name, String namespace) {
+    Path file = REPORTS.resolve(name + ".txt");
+    try {
+      Files.createDirectories(REPORTS);
+      Files.writeString(file, describe(namespace));
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+    System.err.println("Objects and logs of the failed test: " + file.toAbsolutePath());
+  }
+
   /** Returns the objects and events of a namespace, and the logs of its pods and the operator. */
-  String describe(String namespace) {
+  private String describe(String namespace) {
     List<Pod> pods = client.pods().inNamespace(namespace).list().getItems();
     return Stream.of(
             Clusters.of(client).inNamespace(namespace).list().getItems().stream()
@@ -164,13 +188,9 @@ final class Installation implements AutoCloseable {
 
   private String log(Pod pod, String container) {
     String title = "--- log of " + pod.getMetadata().getName() + "/" + container + "\n";
-    KubernetesClient withoutRetries =
-        client
-            .newClient(new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build())
-            .adapt(KubernetesClient.class);
     try {
       return title
-          + withoutRetries
+          + clientWithoutRetries()
               .pods()
               .resource(pod)
               .inContainer(container)

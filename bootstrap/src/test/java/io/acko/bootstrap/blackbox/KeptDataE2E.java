@@ -98,6 +98,6 @@ class KeptDataE2E {
               storage-engine:
                 {type: device, file: /opt/aerospike/data/test.dat, filesize: 268435456, cold-start-empty: %b}
         """
-        .formatted(size, size, coldStartEmpty);
+        .formatted(size, Math.min(size, 2), coldStartEmpty);
   }
 }

@@ -68,7 +68,7 @@ final class Records implements AutoCloseable {
         .until(() -> newClient(seeds), _ -> true);
   }
 
-  private static AerospikeClient newClient(Supplier<List<String>> seeds) {
+  static AerospikeClient newClient(Supplier<List<String>> seeds) {
     ClientPolicy policy = new ClientPolicy();
     policy.timeout = TIMEOUT_MILLIS;
     policy.writePolicyDefault.setTimeout(TIMEOUT_MILLIS);

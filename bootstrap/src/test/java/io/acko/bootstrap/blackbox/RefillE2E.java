@@ -16,7 +16,7 @@ class RefillE2E {
 
   @Test
   void deletedRecordsStayDeletedInARollingRestart(ClusterUnderTest cluster) {
-    cluster.start(KeptDataE2E.onPvc(2, false));
+    cluster.start(KeptDataE2E.onPvc(3, false));
     Key[] deleted =
         IntStream.range(0, 200).mapToObj(i -> new Key("test", "deleted", i)).toArray(Key[]::new);
     try (AerospikeClient client = cluster.records().connect()) {
@@ -34,7 +34,7 @@ class RefillE2E {
     try (AerospikeClient client = cluster.records().connect()) {
       assertThat(client.exists(null, deleted)).containsOnly(false);
     }
-    assertThat(cluster.events("RefillAuthorized")).hasSize(2);
+    assertThat(cluster.events("RefillAuthorized")).hasSize(3);
     assertThat(cluster.events("RefillAbandoned")).isEmpty();
     cluster.assertNoRecordLost();
   }

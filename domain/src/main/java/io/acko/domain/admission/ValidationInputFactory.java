@@ -6,6 +6,7 @@ import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.DefaultClusterName;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
@@ -106,7 +107,8 @@ final class ValidationInputFactory {
   static ObjectNames names(AdmissionRequest request) {
     ClusterKey key = names(request.after()).cluster();
     JsonObject before = request.before().orElse(JsonObject.EMPTY);
-    return new ObjectNames(key, DefaultClusterName.ofUpdate(key, before, request.after()));
+    return new ObjectNames(
+        key, ClusterDefaults.latest(DefaultClusterName.ofUpdate(key, before, request.after())));
   }
 
   /** The API server appends five characters to {@code generateName}. */

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
@@ -9,6 +10,8 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -39,9 +42,7 @@ public final class CapacityChecks {
     List<String> staying =
         holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
     // Fewer nodes than the replication factor keep fewer replicas.
-    int replicas =
-        NamespaceHealthChecks.values(context, namespace, ObservedNamespace::replicationFactor)
-            .reduce(1, Math::max);
+    int replicas = replicas(context, namespace);
     Optional<Long> used =
         used(context, holders, namespace)
             .map(all -> all * Math.min(replicas, staying.size()) / replicas);
@@ -52,6 +53,102 @@ public final class CapacityChecks {
                 pod
                     + " has insufficient or unknown free capacity to take over data of namespace "
                     + namespace);
+  }
+
+  /**
+   * The other nodes restore the replication factor as soon as a node has left, even if it returns.
+   * One that reaches an eviction threshold makes all of them delete records that have a TTL.
+   */
+  static List<String> checkEvictionThresholds(SafetyContext context) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : NamespaceHealthChecks.names(context)) {
+      List<String> holders = NamespacePresence.podsWithNamespace(context, context.members(), name);
+      List<String> staying =
+          holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
+      int replicas = replicas(context, name);
+      // With one replica nothing is copied, and with one on every node nothing is missing.
+      if (replicas > 1 && replicas < holders.size() && staying.size() < holders.size()) {
+        reachedThreshold(context, name, staying, 1.0 / Math.max(replicas, staying.size()))
+            .filter(_ -> NamespacePresence.isInSpec(context, name))
+            .ifPresent(
+                threshold -> risks.put(name, describeEviction(name, threshold, context.targets())));
+      }
+    }
+    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+  }
+
+  /**
+   * Returns the parameter of an eviction threshold that one of the pods may reach.
+   *
+   * @param share the part of the namespace's present data and indexes that each of them will hold
+   */
+  private static Optional<String> reachedThreshold(
+      SafetyContext context, String namespace, List<String> pods, double share) {
+    List<ObservedStorageUsage> all = storages(context, context.members(), namespace);
+    double data =
+        share
+            * UNEVENNESS
+            * all.stream()
+                .mapToDouble(node -> node.usedBytes().known().orElse(Long.MAX_VALUE))
+                .sum();
+    // The server rounds the percentage down.
+    double indexes =
+        share
+            * UNEVENNESS
+            * all.stream()
+                .mapToDouble(node -> (node.indexesPercent() + 1) / PERCENT * indexBudget(node))
+                .sum();
+    for (ObservedStorageUsage node : storages(context, pods, namespace)) {
+      if (reaches(node, CapacitySetting.EVICT_USED, data, node.totalBytes().known().orElse(0L))) {
+        return Optional.of("evict-used-pct");
+      }
+      if (indexBudget(node) > 0
+          && reaches(node, CapacitySetting.EVICT_INDEXES_MEMORY, indexes, indexBudget(node))) {
+        return Optional.of("evict-indexes-memory-pct");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String describeEviction(String namespace, String threshold, List<String> pods) {
+    return "namespace "
+        + namespace
+        + " would reach "
+        + threshold
+        + " without "
+        + String.join(", ", pods)
+        + ", and evict records; add pods, or use spec.enableDynamicConfigUpdate to raise that threshold"
+        + " or set it to 0, while no other change needs a restart";
+  }
+
+  private static boolean reaches(
+      ObservedStorageUsage node, CapacitySetting threshold, double bytes, double capacity) {
+    return node.evictionThreshold(threshold)
+        .filter(percent -> bytes * PERCENT >= capacity * percent)
+        .isPresent();
+  }
+
+  private static double indexBudget(ObservedStorageUsage node) {
+    return node.settings().getOrDefault(CapacitySetting.INDEXES_MEMORY_BUDGET, 0L);
+  }
+
+  private static List<ObservedStorageUsage> storages(
+      SafetyContext context, List<String> pods, String namespace) {
+    return pods.stream().flatMap(pod -> storage(context, pod, namespace).stream()).toList();
+  }
+
+  /** Returns whether the other nodes are enough, and have the room, for all replicas. */
+  static boolean canRestoreReplicas(SafetyContext context, String namespace) {
+    int staying =
+        NamespacePresence.podsWithNamespace(context, context.members(), namespace).size()
+            - context.targets().size();
+    return staying >= replicas(context, namespace)
+        && checkCapacity(context, namespace).findAny().isEmpty();
+  }
+
+  private static int replicas(SafetyContext context, String namespace) {
+    return NamespaceHealthChecks.values(context, namespace, ObservedNamespace::replicationFactor)
+        .reduce(1, Math::max);
   }
 
   /**
@@ -74,9 +171,7 @@ public final class CapacityChecks {
             .toList();
     int nodes = Math.min(holders.size(), context.spec().size());
     int desired = Math.min(factor, nodes);
-    int replicas =
-        NamespaceHealthChecks.values(context, namespace, ObservedNamespace::replicationFactor)
-            .reduce(1, Math::max);
+    int replicas = replicas(context, namespace);
     // Once one node has the new factor, the others must get it too, or migrations stall.
     if (desired <= replicas
         || NamespaceHealthChecks.values(
@@ -85,8 +180,12 @@ public final class CapacityChecks {
       return Stream.empty();
     }
     Optional<Long> used = used(context, holders, namespace).map(all -> all * desired / replicas);
+    boolean evicts =
+        reachedThreshold(context, namespace, holders, (double) desired / replicas / nodes)
+                .isPresent()
+            && !context.dataLossOverride().covers(namespace);
     return holders.stream()
-        .filter(pod -> !hasRoom(storage(context, pod, namespace), used, nodes))
+        .filter(pod -> evicts || !hasRoom(storage(context, pod, namespace), used, nodes))
         .map(
             pod ->
                 "%s has insufficient or unknown free capacity for replication factor %d in namespace %s"

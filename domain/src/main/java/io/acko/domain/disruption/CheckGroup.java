@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import static io.acko.domain.disruption.SafetyCheckProfile.EVICTION;
 import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE;
 import static io.acko.domain.disruption.SafetyCheckProfile.HIBERNATE_UNCHECKED;
 import static io.acko.domain.disruption.SafetyCheckProfile.REPLACE_DEAD_POD;
@@ -66,6 +67,9 @@ enum CheckGroup {
   EXCLUSIVE(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN, SCALE_DOWN_NEVER_JOINED, HIBERNATE),
   /** Planned changes that take a node out of a running cluster. */
   PLANNED(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN),
+  /** Like {@link #PLANNED}, and the evictions that the PDB allows. */
+  COPY_SURVIVES(RESTART, RESTART_STALLED_CLUSTER, SCALE_DOWN, EVICTION),
+
   /** Disruptions that remove a member and repair nothing. */
   DEFERRABLE(RESTART, SCALE_DOWN, HIBERNATE, HIBERNATE_UNCHECKED),
   /** Every disruption after which the pod is created again. */

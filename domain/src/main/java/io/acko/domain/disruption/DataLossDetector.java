@@ -40,7 +40,12 @@ final class DataLossDetector {
           NamespaceHealthChecks.values(context, name, ObservedNamespace::replicationFactor)
               .toList();
       if (factors.size() == context.members().size()) {
-        replicas.put(name, Collections.min(factors));
+        // A lower configured factor drops the other replicas at the next rebalance.
+        replicas.put(
+            name,
+            NamespaceHealthChecks.values(
+                    context, name, ObservedNamespace::configuredReplicationFactor)
+                .reduce(Collections.min(factors), Math::min));
       }
     }
     SortedMap<String, String> containers = new TreeMap<>();

@@ -24,8 +24,10 @@ import java.util.stream.Collectors;
  *
  * @param value the annotation; empty if it is not set
  * @param changeId the ID of the current change
+ * @param caches {@code spec.lifecycle.cacheNamespaces}, which are covered in every change
  */
-public record DataLossOverride(ClusterKey cluster, String value, String changeId) {
+public record DataLossOverride(
+    ClusterKey cluster, String value, String changeId, List<String> caches) {
   /** The annotation that lists the namespaces and the ID of the change. */
   public static final String ANNOTATION = "acko.io/allow-data-loss";
 
@@ -41,7 +43,10 @@ public record DataLossOverride(ClusterKey cluster, String value, String changeId
       id = JsonDigest.of(id + ready.map(one -> " " + one.lastTransitionTime()).orElse(""));
     }
     return new DataLossOverride(
-        resource.key(), resource.annotations().getOrDefault(ANNOTATION, ""), id);
+        resource.key(),
+        resource.annotations().getOrDefault(ANNOTATION, ""),
+        id,
+        resource.lifecycle().cacheNamespaces());
   }
 
   /**
@@ -72,7 +77,7 @@ public record DataLossOverride(ClusterKey cluster, String value, String changeId
 
   /** Returns whether the current change may lose data of the namespace. */
   public boolean covers(String namespace) {
-    return covered().contains(namespace);
+    return caches.contains(namespace) || covered().contains(namespace);
   }
 
   private List<String> covered() {

@@ -95,7 +95,7 @@ public final class DisruptionGuard {
                   SCALE_DOWN_NEVER_JOINED,
                   HIBERNATE ->
                   MembershipChecks.key(context).orElse("");
-              case REPLACE_DEAD_POD, HIBERNATE_UNCHECKED -> "";
+              case EVICTION, REPLACE_DEAD_POD, HIBERNATE_UNCHECKED -> "";
             })
         : new SafetyResult.Unsafe(List.copyOf(blockers));
   }

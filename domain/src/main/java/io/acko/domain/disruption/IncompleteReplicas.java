@@ -82,14 +82,19 @@ final class IncompleteReplicas {
     return Optional.of(
             (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
                 + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,")
-        .filter(_ -> !full && PlannedRefills.namespaces(context).contains(name));
+        .filter(
+            _ ->
+                !full
+                    && PlannedRefills.namespaces(context).contains(name)
+                    && PlannedRefills.keepsAllReplicas(context, name));
   }
 
   /** Returns why a node other than the targets may lack writes; it follows the namespace's name. */
   private static Optional<String> evidence(SafetyContext context, String name) {
-    if (context.dataLossOverride().covers(name)) {
-      return Optional.empty();
-    }
+    return missingWrites(context, name).filter(_ -> !context.dataLossOverride().covers(name));
+  }
+
+  private static Optional<String> missingWrites(SafetyContext context, String name) {
     List<String> listed =
         wereOutOfBlocks(context.operatorState().disruption(), context, name)
             .map(ObservedPod::name)

@@ -183,8 +183,10 @@ final class NamespaceHealthChecks {
       Function<ObservedNamespace, Reading<Integer>> factor) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : names) {
+      // An evicted pod starts from the ConfigMap, which drops a namespace only with consent.
       Optional<String> risk =
           NamespacePresence.isInSpec(context, name)
+                  || context.effect() == SafetyContext.Effect.EVICTION
               ? lastReplica(context, name, factor)
               : removedNamespace(context, name);
       risk.ifPresent(text -> risks.put(name, "namespace " + name + text));

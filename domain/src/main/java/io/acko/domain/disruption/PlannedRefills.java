@@ -8,6 +8,7 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.status.OperationState;
@@ -15,6 +16,7 @@ import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -95,6 +97,7 @@ public final class PlannedRefills {
         profile == SafetyCheckProfile.RESTART
             && context.targets().size() == 1
             && !FullNodeRestart.applies(context)
+            && stored.stream().allMatch(name -> keepsAllReplicas(context, name))
             && stored.stream().noneMatch(name -> IncompleteReplicas.forbidRefill(context, name));
     return Optional.of(
         new RefillPlan(
@@ -106,6 +109,34 @@ public final class PlannedRefills {
                                 context.nodes(), name, ObservedNamespace::replicationFactor))
                 .toList(),
             CapacityChecks.checkCapacity(context).isEmpty()));
+  }
+
+  /**
+   * Returns whether every record has all its replicas while the target is empty, or the user
+   * accepts fewer. Otherwise one crash during the refill would make records read as absent.
+   */
+  static boolean keepsAllReplicas(SafetyContext context, String namespace) {
+    return CapacityChecks.canRestoreReplicas(context, namespace)
+        || context.dataLossOverride().covers(namespace);
+  }
+
+  /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
+  public static List<String> prevented(ObservedCluster observed, Instant now) {
+    ClusterResource resource = observed.resource();
+    SafetyContext all =
+        SafetyContext.withoutTarget(observed, resource.status().operatorState(), now);
+    SafetyContext withoutOne = all.evicting(all.members().stream().limit(1).toList());
+    // The room is known only if every pod that will exist has reported it.
+    Stream<String> withoutRoom =
+        all.pods().values().stream()
+            .filter(_ -> all.nodes().size() >= resource.spec().size())
+            .flatMap(pod -> namespaces(resource.spec(), resource.names(), pod).stream())
+            .filter(name -> !CapacityChecks.canRestoreReplicas(withoutOne, name));
+    return Stream.concat(
+            DeletedRecords.withoutSpareNode(resource.spec(), resource.names()), withoutRoom)
+        .distinct()
+        .filter(name -> !all.dataLossOverride().covers(name))
+        .toList();
   }
 
   /** Returns whether a node has the namespace, and all that do report a factor of at least 2. */
@@ -128,6 +159,7 @@ public final class PlannedRefills {
     ClusterResource resource = context.observed().resource();
     return context
         .targetPods()
+        .filter(_ -> context.effect() == SafetyContext.Effect.RESTART)
         .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
         .flatMap(
             pod ->

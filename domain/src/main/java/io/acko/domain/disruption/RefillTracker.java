@@ -45,7 +45,6 @@ final class RefillTracker {
                     .filter(known -> known.previous().equals(started.previous()))
                     .isEmpty())
         .or(state::refill)
-        .map(refill -> ignoresMigrations(refill, context) ? refill.ignoringMigrations() : refill)
         .map(refill -> state.withRefill(advance(refill, state, context)))
         .orElse(state);
   }
@@ -92,23 +91,15 @@ final class RefillTracker {
                 return refill.abandoned("the pod was deleted after its restart was cancelled");
               }
               if (peers.isEmpty() || plan.namespaces().isEmpty()) {
-                return refill.abandoned("its records were not known to have other replicas");
+                return refill.abandoned(
+                    "the other nodes could not hold all replicas of its records, which needs more pods"
+                        + " than replicas, each with room and complete data");
               }
               // Meanwhile the node may have been isolated and accepted writes that only it has.
               return context.now().isAfter(restart.startTime().plus(StartupFiles.REFILL_TIMEOUT))
                   ? refill.abandoned("the operator did not observe the restart in time")
                   : refill;
             });
-  }
-
-  /** The authorization differs from the plan if another node has filled up since the restart. */
-  private static boolean ignoresMigrations(Refill refill, SafetyContext context) {
-    return context
-        .pod(refill.pod())
-        .filter(pod -> refill.isFor(pod.uid()))
-        .flatMap(ObservedPod::refill)
-        .filter(ObservedRefill::ignoresMigrations)
-        .isPresent();
   }
 
   private static Refill advance(Refill stored, DisruptionState state, SafetyContext context) {

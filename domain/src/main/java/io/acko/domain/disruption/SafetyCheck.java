@@ -98,9 +98,12 @@ public enum SafetyCheck {
    * namespace.
    */
   REPLICA_AVAILABLE(
-      "LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.PLANNED),
+      "LastReplica", NamespaceHealthChecks::checkReplicaAvailable, CheckGroup.COPY_SURVIVES),
   /** No write that a replica without free blocks has rejected would be lost. */
-  REPLICAS_COMPLETE("ReplicasIncomplete", IncompleteReplicas::check, CheckGroup.PLANNED),
+  REPLICAS_COMPLETE("ReplicasIncomplete", IncompleteReplicas::check, CheckGroup.COPY_SURVIVES),
+  /** The other nodes stay below their eviction thresholds, or the user accepts data loss. */
+  BELOW_EVICTION_THRESHOLDS(
+      "CapacityThreshold", CapacityChecks::checkEvictionThresholds, CheckGroup.COPY_SURVIVES),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
   DATA_PERSISTED("DataNotPersisted", NamespaceHealthChecks::checkPersisted, CheckGroup.HIBERNATION),
   /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */
@@ -166,9 +169,14 @@ public enum SafetyCheck {
     return reason;
   }
 
-  /** Returns whether a wait with this reason ends by a known time, without the user's help. */
-  public static boolean isTimedWait(String reason) {
-    return reason.equals(IN_MAINTENANCE_WINDOW.reason) || reason.equals(NO_BACKUP_RUNNING.reason);
+  /**
+   * Returns whether a wait with this reason needs no help: it ends by a known time, or delays no
+   * change of the spec.
+   */
+  public static boolean isExpectedWait(String reason) {
+    return reason.equals(IN_MAINTENANCE_WINDOW.reason)
+        || reason.equals(NO_BACKUP_RUNNING.reason)
+        || reason.equals(EvictionChecks.REASON);
   }
 
   boolean appliesTo(SafetyCheckProfile profile) {

@@ -6,6 +6,7 @@ import io.acko.domain.status.DisruptionType;
 enum SafetyCheckProfile {
   /** No disruption is requested; only checks whether the cluster is stable. */
   STABILITY,
+
   /** Restarts ready pods. */
   RESTART,
   /**
@@ -36,7 +37,9 @@ enum SafetyCheckProfile {
    * Stops all pods of a cluster that never held data or whose data may all be lost. Cluster health
    * is not required.
    */
-  HIBERNATE_UNCHECKED;
+  HIBERNATE_UNCHECKED,
+  /** A drain evicts pods of a cluster that is known to be stable. */
+  EVICTION;
 
   static SafetyCheckProfile of(DisruptionRequest request, SafetyContext context) {
     return switch (request.type()) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param targets the pods to disrupt; empty when only stability is checked
  * @param targetIsDown whether the target is unhealthy and so excluded from the members
- * @param targetsReturn whether the targets are created again, unlike in a scale-down
+ * @param effect what happens to the targets
  * @param ignored pods that never started and are excluded from the checks
  * @param members the pods that must form one cluster
  * @param nodes the info responses of the members that responded
@@ -42,15 +42,25 @@ record SafetyContext(
     Map<String, ObservedPod> pods,
     List<String> targets,
     boolean targetIsDown,
-    boolean targetsReturn,
+    Effect effect,
     Set<String> ignored,
     List<String> members,
     List<AerospikeNodeInfo> nodes,
     Instant now) {
 
+  /** What happens to the targets. */
+  enum Effect {
+    /** They are created again, and refilled if the spec requests that. */
+    RESTART,
+    /** They are created again with their storage. */
+    EVICTION,
+    /** They do not return. */
+    REMOVAL
+  }
+
   static SafetyContext withoutTarget(
       ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
-    return of(observed, storedState, List.of(), false, true, now);
+    return of(observed, storedState, List.of(), false, Effect.RESTART, now);
   }
 
   static SafetyContext of(
@@ -72,8 +82,35 @@ record SafetyContext(
         };
     // Hibernation has no single target: every node must pass the checks.
     List<String> targets = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    boolean targetsReturn = !(type instanceof DisruptionType.ScaleDown);
-    return of(observed, storedState, targets, targetIsDown, targetsReturn, now);
+    Effect effect = type instanceof DisruptionType.ScaleDown ? Effect.REMOVAL : Effect.RESTART;
+    return of(observed, storedState, targets, targetIsDown, effect, now);
+  }
+
+  /** Returns the context for the eviction of these members. */
+  SafetyContext evicting(List<String> evicted) {
+    return new SafetyContext(
+        observed,
+        operatorState,
+        topology,
+        revisions,
+        pods,
+        evicted,
+        false,
+        Effect.EVICTION,
+        ignored,
+        members,
+        nodes,
+        now);
+  }
+
+  /** Returns the context for the eviction of these pods, which serve no client. */
+  SafetyContext evictingBroken(List<String> evicted) {
+    return of(observed, operatorState, evicted, true, Effect.EVICTION, now);
+  }
+
+  /** Returns whether the targets are created again. */
+  boolean targetsReturn() {
+    return effect != Effect.REMOVAL;
   }
 
   static boolean blocksNewCluster(
@@ -93,7 +130,7 @@ record SafetyContext(
       PersistedOperatorState storedState,
       List<String> targets,
       boolean targetIsDown,
-      boolean targetsReturn,
+      Effect effect,
       Instant now) {
     Map<String, ObservedPod> pods = new TreeMap<>();
     observed.pods().forEach(pod -> pods.put(pod.name(), pod));
@@ -109,7 +146,7 @@ record SafetyContext(
             pods,
             targets,
             targetIsDown,
-            targetsReturn,
+            effect,
             Set.of(),
             expected,
             List.of(),
@@ -127,7 +164,7 @@ record SafetyContext(
         pods,
         targets,
         targetIsDown,
-        targetsReturn,
+        effect,
         ignored,
         members,
         members.stream().flatMap(pod -> observed.node(pod).known().stream()).toList(),

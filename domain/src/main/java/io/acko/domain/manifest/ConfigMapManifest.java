@@ -4,7 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
-import io.acko.domain.observation.DefaultClusterName;
+import io.acko.domain.observation.RecordedDefaults;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.VolumeInitMarker;
@@ -41,7 +41,7 @@ public final class ConfigMapManifest {
         owner,
         owner.names().configMap(rack.id()),
         owner.names().rackLabels(rack.id()),
-        statusBackup.overlaidBy(DefaultClusterName.annotations(owner)),
+        statusBackup.overlaidBy(RecordedDefaults.annotations(owner)),
         JsonObject.of("data", data.overlaidBy(startupFiles)));
   }
 }

@@ -14,6 +14,25 @@ final class InitContainerScript {
       # Writes aerospike.conf for the server, with this pod's addresses and name filled in.
       set -euo pipefail
 
+      # A new node that reached no member would form a cluster of its own and accept writes.
+      reaches_cluster() {
+        local members member
+        members=$(cat /configmap/MEMBERS_KEY 2>/dev/null) || return 0
+        for member in $members; do
+          if [ "${member%%.*}" = "${POD_NAME:-}" ]; then return 0; fi
+        done
+        for member in $members; do
+          if timeout 3 bash -c ": <>/dev/tcp/$member" 2>/dev/null; then return 0; fi
+        done
+        return 1
+      }
+      until reaches_cluster; do
+        echo "aerospike-init: no member answers on its heartbeat port;" \\
+          "check DNS and the network policies"
+        sleep 2
+        SECONDS=0
+      done
+
       # The kubelet swaps a symlink on updates. Resolve it once, so that file and hash match.
       source_file=$(readlink -f /configmap/aerospike.conf)
       target_file=/etc/aerospike/aerospike.conf
@@ -104,6 +123,7 @@ final class InitContainerScript {
           .replace("POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES)
           .replace("NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES)
           .replace("TIMEOUT_SECONDS", String.valueOf(StartupFiles.OPERATOR_TIMEOUT.toSeconds()))
+          .replace("MEMBERS_KEY", StartupFiles.MEMBERS)
           .replace("HASH_KEY", ConfigHash.KEY)
           .replace("NODE_ID_FORMAT", AerospikeNodeId.FORMAT);
 

@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.Manifest;
@@ -12,6 +13,7 @@ import java.util.Optional;
 public final class PdbManifest {
   private static final String MAX = "maxUnavailable";
   private static final String MIN = "minAvailable";
+  private static final String UNREADY_PODS = "unhealthyPodEvictionPolicy";
   private static final JsonValue NONE = JsonValue.of(0);
   private static final JsonValue ALL = JsonValue.of("100%");
 
@@ -20,10 +22,11 @@ public final class PdbManifest {
   /** Returns whether the manifest is that of a PDB that allows no eviction. */
   public static boolean blocksEvictions(Manifest manifest) {
     return manifest.ref().kind() == ObjectKind.POD_DISRUPTION_BUDGET
-        && blocksEvictions(manifest.body());
+        && blocksEvictions(manifest.body())
+        && manifest.body().at("spec", UNREADY_PODS).isEmpty();
   }
 
-  /** Returns whether a PDB, given as the whole object, allows no eviction. */
+  /** Returns whether a PDB, given as the whole object, allows no eviction of a ready pod. */
   public static boolean blocksEvictions(JsonObject pdb) {
     return pdb.at("spec", MAX).equals(Optional.of(NONE))
         || pdb.at("spec", MIN).equals(Optional.of(ALL));
@@ -36,14 +39,24 @@ public final class PdbManifest {
 
   /** Returns a PDB that allows no eviction. It keeps the field that the existing PDB uses. */
   public static Manifest blocking(ClusterResource owner, Optional<JsonObject> existing) {
+    return build(owner, closed(existing));
+  }
+
+  /** Like {@link #blocking}, except for pods that are not ready. */
+  public static Manifest allowingOnlyUnreadyPods(
+      ClusterResource owner, Optional<JsonObject> existing) {
+    return build(owner, closed(existing).put(UNREADY_PODS, "AlwaysAllow"));
+  }
+
+  private static JsonObjectBuilder closed(Optional<JsonObject> existing) {
     return existing.filter(PdbManifest::hasMinAvailable).isPresent()
-        ? build(owner, MIN, ALL)
-        : build(owner, MAX, NONE);
+        ? JsonObject.build().put(MIN, ALL)
+        : JsonObject.build().put(MAX, NONE);
   }
 
   /** Returns a PDB that keeps this number of pods available. */
   public static Manifest withMinAvailable(ClusterResource owner, int pods) {
-    return build(owner, MIN, JsonValue.of(pods));
+    return build(owner, JsonObject.build().put(MIN, pods));
   }
 
   /**
@@ -52,16 +65,14 @@ public final class PdbManifest {
    * @param maxUnavailable a number or a percentage; 0 blocks all evictions
    */
   public static Manifest of(ClusterResource owner, JsonValue maxUnavailable) {
-    return build(owner, MAX, maxUnavailable);
+    return build(owner, JsonObject.build().put(MAX, maxUnavailable));
   }
 
-  private static Manifest build(ClusterResource owner, String field, JsonValue value) {
+  private static Manifest build(ClusterResource owner, JsonObjectBuilder spec) {
     return ManifestFragments.owned(
         owner,
         owner.names().disruptionBudget(),
         CustomMetadata.NONE,
-        JsonObject.build()
-            .put(field, value)
-            .put("selector", ManifestFragments.podSelector(owner.names())));
+        spec.put("selector", ManifestFragments.podSelector(owner.names())));
   }
 }

@@ -4,8 +4,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.RecordedDefaults;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.ObjectNames;
@@ -101,7 +101,7 @@ public final class PvcManifest {
         .without(ObjectNames.VOLUME_STATE)
         .overlaidBy(profile.annotations())
         .overlaidBy(argoCdOptions(user.annotations()))
-        .overlaidBy(DefaultClusterName.annotations(owner))
+        .overlaidBy(RecordedDefaults.annotations(owner))
         .with(ObjectNames.CASCADE_DELETE, JsonValue.of(String.valueOf(cascadeDelete)));
   }
 

@@ -5,8 +5,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.RecordedDefaults;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.ObjectNames;
@@ -46,7 +46,7 @@ public final class StatefulSetManifest {
             new TreeMap<>(),
             annotations
                 .overlaidBy(security.profile().annotations())
-                .overlaidBy(DefaultClusterName.annotations(owner))),
+                .overlaidBy(RecordedDefaults.annotations(owner))),
         JsonObject.build()
             .put("serviceName", names.headlessService().name())
             .put("replicas", replicas)

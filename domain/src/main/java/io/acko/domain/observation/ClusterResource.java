@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * @param status the status written by earlier reconciles
  * @param rawSpec the spec as the user wrote it
  * @param template the resolution of {@code spec.templateRef}
- * @param defaultClusterName see {@link DefaultClusterName}
+ * @param defaults see {@link RecordedDefaults}
  */
 public record ClusterResource(
     ClusterKey key,
@@ -42,7 +43,7 @@ public record ClusterResource(
     ClusterStatus status,
     JsonObject rawSpec,
     TemplateResolution template,
-    String defaultClusterName) {
+    ClusterDefaults defaults) {
 
   /** Creates a resource whose template has not been resolved. */
   public ClusterResource(
@@ -67,7 +68,7 @@ public record ClusterResource(
         status,
         spec.document(),
         unread(spec.document()),
-        key.name());
+        ClusterDefaults.latest(key.name()));
   }
 
   private static TemplateResolution unread(JsonObject written) {
@@ -83,7 +84,7 @@ public record ClusterResource(
   }
 
   public ObjectNames names() {
-    return new ObjectNames(key, defaultClusterName);
+    return new ObjectNames(key, defaults);
   }
 
   /**
@@ -97,7 +98,7 @@ public record ClusterResource(
         .orElseGet(() -> names().isAdoptable(object.ref().kind(), object.body()));
   }
 
-  public ClusterResource withDefaultClusterName(String name) {
+  public ClusterResource withDefaults(ClusterDefaults other) {
     return new ClusterResource(
         key,
         uid,
@@ -110,7 +111,7 @@ public record ClusterResource(
         status,
         rawSpec,
         template,
-        name);
+        other);
   }
 
   /** Returns the last applied spec. It is parsed only if it differs from the current one. */
@@ -184,7 +185,7 @@ public record ClusterResource(
             .build(),
         rawSpec,
         template,
-        defaultClusterName);
+        defaults);
   }
 
   public ClusterResource withoutAnnotation(String annotation) {
@@ -245,6 +246,6 @@ public record ClusterResource(
         otherStatus,
         rawSpec,
         otherTemplate,
-        defaultClusterName);
+        defaults);
   }
 }

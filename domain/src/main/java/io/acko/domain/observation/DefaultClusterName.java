@@ -77,7 +77,7 @@ public final class DefaultClusterName {
     String unique = unique(resource.key());
     ClusterSpec spec = resource.spec();
     boolean used =
-        resource.defaultClusterName().equals(unique)
+        resource.defaults().clusterName().equals(unique)
             && spec.racks().stream()
                 .flatMap(rack -> ServerConfig.of(spec, rack).document().stream())
                 .flatMap(config -> config.map("service").nonEmptyText("cluster-name").stream())

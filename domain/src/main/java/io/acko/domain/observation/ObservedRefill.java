@@ -22,11 +22,6 @@ public record ObservedRefill(String command, Optional<String> report) {
     return command.startsWith(REFILL + " ");
   }
 
-  /** Returns whether the command lets the container empty the storage during migrations. */
-  public boolean ignoresMigrations() {
-    return command.matches(REFILL + " \\S+ true .*");
-  }
-
   public boolean isEmptied() {
     return report.equals(Optional.of(EMPTIED));
   }

@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -42,6 +43,13 @@ public record ObservedStorageUsage(
    */
   public boolean hasAtMostWritableBlocks(int count) {
     return freeBlocks.stream().anyMatch(free -> free - reservedBlocks() <= count);
+  }
+
+  /** Returns the percentage at which the node starts to evict records; empty if it never does. */
+  public Optional<Long> evictionThreshold(CapacitySetting threshold) {
+    return Optional.ofNullable(settings.get(threshold))
+        .filter(
+            percent -> percent > 0 && settings.getOrDefault(CapacitySetting.NSUP_PERIOD, 0L) > 0);
   }
 
   /** The server keeps these blocks of each file, device or stripe for defragmentation. */

@@ -21,6 +21,13 @@ public final class StartupFiles {
   /** One line per pod whose volumes have been initialized: its name. */
   public static final String INITIALIZED_PODS = "initialized-pods";
 
+  /**
+   * One line per member of the last stable cluster: {@code HOST/PORT} of its heartbeat. Present
+   * only while pods are being added. Any other pod starts its server only after it has reached one
+   * of them.
+   */
+  public static final String MEMBERS = "members";
+
   /** Present while a restart with refill is due, so that a new pod waits for its command. */
   public static final String REFILL_DUE = "refill-due";
 

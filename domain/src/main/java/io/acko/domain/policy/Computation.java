@@ -39,21 +39,21 @@ public sealed interface Computation<T> {
   record ConfigMap(
       ClusterResource owner,
       Rack rack,
-      List<String> surplusPods,
+      List<String> existingPods,
       int quorum,
       Optional<VolumeInitMarker> mark,
       JsonObject statusBackup,
       JsonObject startupFiles)
       implements Computation<Manifest> {
     public ConfigMap {
-      surplusPods = List.copyOf(surplusPods);
+      existingPods = List.copyOf(existingPods);
     }
 
     @Override
     public Manifest compute() {
       String conf =
           ServerConfig.of(owner.spec(), rack)
-              .render(owner.names(), owner.spec(), surplusPods, quorum);
+              .render(owner.names(), owner.spec(), existingPods, quorum);
       return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup, startupFiles);
     }
   }

@@ -2,6 +2,7 @@ package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Optional;
  *     operator restarts returns empty and is filled from the other replicas
  * @param allowDowngradeTo the minor server version to which stored data may be downgraded
  * @param replaceLostPodsAfter how long a Kubernetes node must be lost before its pod is replaced
+ * @param cacheNamespaces the namespaces in which the user accepts data loss permanently
  */
 public record LifecycleSettings(
     boolean isProtected,
@@ -23,7 +25,8 @@ public record LifecycleSettings(
     boolean hasPreflight,
     boolean refillsOnRestart,
     Optional<String> allowDowngradeTo,
-    Optional<Duration> replaceLostPodsAfter) {
+    Optional<Duration> replaceLostPodsAfter,
+    List<String> cacheNamespaces) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static LifecycleSettings in(JsonObject spec) {
@@ -35,6 +38,7 @@ public record LifecycleSettings(
         !lifecycle.text("preflight").equals(Optional.of("false")),
         lifecycle.text("onPlannedRestart").equals(Optional.of("Refill")),
         lifecycle.nonEmptyText("allowDowngradeTo"),
-        lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration));
+        lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration),
+        lifecycle.list("cacheNamespaces").texts());
   }
 }

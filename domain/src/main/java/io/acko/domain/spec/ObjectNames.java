@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * The names, labels and annotations of a cluster's objects. They must not change, because existing
  * pods and PVCs have them.
  *
- * @param defaultClusterName the Aerospike {@code cluster-name} if the spec sets none (ADR 0072)
+ * @param defaults what applies where the spec sets nothing
  */
-public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
+public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
 
   public static final String RACK_LABEL = "acko.io/rack";
 
@@ -37,6 +37,9 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
    * StatefulSet and PVC annotation: whether the server runs as root unless the spec sets a user.
    */
   public static final String POD_PROFILE = "acko.io/pod-profile";
+
+  /** PVC annotation: whether its pod was removed from the cluster, so that its data is outdated. */
+  public static final String STALE = "acko.io/stale";
 
   /** PVC annotation: whether a server may have written to the volume. */
   public static final String VOLUME_STATE = "acko.io/volume-state";
@@ -136,7 +139,7 @@ public record ObjectNames(ClusterKey cluster, String defaultClusterName) {
 
   /** Creates the names with ACKO's default {@code cluster-name}, the name of the resource. */
   public ObjectNames(ClusterKey cluster) {
-    this(cluster, cluster.name());
+    this(cluster, ClusterDefaults.latest(cluster.name()));
   }
 
   /**

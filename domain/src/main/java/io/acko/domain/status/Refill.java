@@ -79,12 +79,6 @@ public record Refill(
     return new Refill(pod, previous, replacement, peers, plan, startTime, next, "");
   }
 
-  /** Records that the pod does not wait for the other nodes to restore the replication factor. */
-  public Refill ignoringMigrations() {
-    RefillPlan next = new RefillPlan(plan.namespaces(), false);
-    return new Refill(pod, previous, replacement, peers, next, startTime, stage, cause);
-  }
-
   /** A different pod needs its own authorization. */
   public Refill withReplacement(Optional<Uid> next) {
     return new Refill(pod, previous, next, peers, plan, startTime, Stage.PENDING, "");
@@ -114,7 +108,7 @@ public record Refill(
               + pod
               + " was abandoned because "
               + cause
-              + ". Deleted records may return; delete them again, then run acko restart --refill";
+              + ". Deleted records may return; remove the cause, delete them again, then run acko restart --refill";
     };
   }
 }

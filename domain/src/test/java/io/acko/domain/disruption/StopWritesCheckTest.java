@@ -182,7 +182,10 @@ class StopWritesCheckTest {
 
   /** Returns a cluster with Refill in which a pod was out of blocks during one reconcile. */
   private static TestCluster recovered(String pod) {
-    TestCluster cluster = running(REFILL, OUT_OF_BLOCKS.replace("wblocks=8", "wblocks=20"));
+    TestCluster cluster =
+        running(
+            REFILL,
+            OUT_OF_BLOCKS.replace("wblocks=8", "wblocks=20") + " data_total_bytes=1073741824");
     String blocks = "namespace/test/storage-engine.file[0].free_wblocks";
     cluster.pod(pod).responses().set(blocks, "8");
     cluster.reconcile();

@@ -8,6 +8,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -183,5 +184,25 @@ class InitContainerScriptTest {
         JsonObject.ofTexts(Map.of("aerospike.conf", line + "\n", ConfigHash.KEY, SEAL));
     assertThat(output).isEqualTo(ConfigHash.in(data));
     assertThat(output.equals(REQUEST)).isEqualTo(ofTheDesiredSpec);
+  }
+
+  @Test
+  void newPodWaitsUntilItReachesARunningMember() throws IOException, InterruptedException {
+    Map<String, String> pod = Map.of("POD_NAME", "demo-0-3");
+    Path members = directory.resolve("in-" + StartupFiles.MEMBERS);
+    // With this file, the script ends instead of waiting.
+    Files.writeString(directory.resolve("boot_id"), "1");
+    String closed = "127.0.0.1/1\n";
+
+    Files.writeString(members, closed);
+    assertThat(filledIn("first", pod)).contains("no member answers");
+
+    Files.writeString(members, closed + "demo-0-3.demo.data.svc/3002\n");
+    assertThat(filledIn("member", pod)).isEqualTo("member\n");
+
+    try (ServerSocket heartbeat = new ServerSocket(0)) {
+      Files.writeString(members, closed + "127.0.0.1/" + heartbeat.getLocalPort() + "\n");
+      assertThat(filledIn("reached", pod)).isEqualTo("reached\n");
+    }
   }
 }

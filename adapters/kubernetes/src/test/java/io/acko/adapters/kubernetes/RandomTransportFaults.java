@@ -32,7 +32,7 @@ final class RandomTransportFaults implements TransportFaults {
   RandomTransportFaults(SimulationEngine engine, WatchStreams streams) {
     this.engine = engine;
     this.streams = streams;
-    this.random = engine.seed().stream("wire-weather");
+    this.random = engine.seed().stream("transport-faults");
     this.rate = random.logUniform(0.01, 0.2);
     this.end = engine.now().plus(LENGTH);
     streams.delayUpTo(random.between(Duration.ofMillis(20), Duration.ofMillis(1500)));

@@ -84,7 +84,8 @@ final class HibernationRules {
         generation(before).isPresent()
             ? value
             : DataLossOverride.value(DataLossOverride.namespacesIn(value), id),
-        id);
+        id,
+        after.cluster().lifecycle().cacheNamespaces());
   }
 
   private static Optional<Integer> generation(ValidationInput input) {

@@ -5,6 +5,7 @@ import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,21 @@ final class RefillRules {
             path,
             "'{}' needs the other pods to form a cluster, but spec.size is {}",
             "set spec.size to at least {}" + OR_KEEP,
-            input -> requests.apply(input).flatMap(field -> tooFewPods(input, field))));
+            input -> requests.apply(input).flatMap(field -> tooFewPods(input, field))),
+        ValidationRule.warning(
+            id + "-without-spare-node",
+            path,
+            "'{}' restarts the pods with their storage kept, so deleted records can return, because namespace {} has no more pods than replicas",
+            "raise spec.size above its replication-factor, or allow data loss with the command that acko plan prints",
+            input ->
+                requests
+                    .apply(input)
+                    .flatMap(field -> withoutSpareNode(input).map(name -> field.invalid(name)))));
+  }
+
+  private static Stream<String> withoutSpareNode(ValidationInput input) {
+    ClusterSpec spec = input.cluster();
+    return DeletedRecords.withoutSpareNode(spec, input.names()).filter(_ -> spec.size() > 1);
   }
 
   /**

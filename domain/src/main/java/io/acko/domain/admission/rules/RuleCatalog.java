@@ -35,6 +35,7 @@ public final class RuleCatalog {
               OperationRules.ALL,
               HibernationRules.ALL,
               RefillRules.ALL,
+              DurabilityRules.ALL,
               LostPodRules.ALL,
               CircuitBreakerRules.ALL,
               TemplateReferenceRules.ALL,

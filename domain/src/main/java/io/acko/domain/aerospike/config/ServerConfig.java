@@ -161,13 +161,13 @@ public record ServerConfig(Optional<JsonObject> document) {
    * Renders {@code aerospike.conf}, adding the access addresses, the mesh seeds of all pods, the
    * node id placeholder and a console log.
    *
-   * @param leaving pods that are being removed but still run; without them as seeds, their
-   *     replacements could form a separate cluster
+   * @param existing the pods that the StatefulSets have; without them as seeds, a new node would
+   *     form a separate cluster
    * @param quorum the {@code min-cluster-size} to set; 0 for none
    */
-  public String render(ObjectNames names, ClusterSpec spec, List<String> leaving, int quorum) {
+  public String render(ObjectNames names, ClusterSpec spec, List<String> existing, int quorum) {
     ConfFile conf = withoutSeeds(names, spec);
-    List<ConfSetting> seeds = seeds(names, spec, leaving);
+    List<ConfSetting> seeds = seeds(names, spec, existing);
     return conf.change(heartbeat -> heartbeat.with(seeds), "network", "heartbeat")
         .change(ServerConfig::withNodeId, "service")
         .change(service -> withQuorum(service, quorum), "service")
@@ -185,12 +185,13 @@ public record ServerConfig(Optional<JsonObject> document) {
   private ConfFile conf(ObjectNames names, ClusterSpec spec, UnaryOperator<JsonObject> added) {
     ParameterTable table = table(spec);
     EffectiveConfig config = effective(names, table);
+    JsonObject defaulted = ConflictResolution.withDefault(config.document(), names.defaults());
     return ConfigValidationResult.conf(
-        new EffectiveConfig(added.apply(config.document()), config.findings()), table);
+        new EffectiveConfig(added.apply(defaulted), config.findings()), table);
   }
 
   private EffectiveConfig effective(ObjectNames names, ParameterTable table) {
-    return EffectiveConfig.of(document, names.defaultClusterName(), table);
+    return EffectiveConfig.of(document, names.defaults().clusterName(), table);
   }
 
   private static ParameterTable table(ClusterSpec spec) {
@@ -239,10 +240,10 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns one seed per pod, up to the server's limit; none for an oversized cluster, which
-   * validation rejects.
+   * Returns one seed per desired or existing pod. Beyond the server's limit, pods that do not exist
+   * yet are left out. There are none for an oversized cluster, which validation rejects.
    */
-  private List<ConfSetting> seeds(ObjectNames names, ClusterSpec spec, List<String> leaving) {
+  private List<ConfSetting> seeds(ObjectNames names, ClusterSpec spec, List<String> existing) {
     if (spec.size() > MAX_SEEDS) {
       return List.of();
     }
@@ -252,10 +253,13 @@ public record ServerConfig(Optional<JsonObject> document) {
         hosts.add(names.podAddress(spec.racks().get(i).id(), ordinal));
       }
     }
-    leaving.forEach(pod -> hosts.add(names.podAddress(pod)));
+    List<String> members = existing.stream().map(names::podAddress).toList();
+    members.stream().filter(host -> !hosts.contains(host)).forEach(hosts::add);
+    List<String> kept =
+        Stream.concat(members.stream(), hosts.stream()).distinct().limit(MAX_SEEDS).toList();
     String port = String.valueOf(heartbeatPort());
     return hosts.stream()
-        .limit(MAX_SEEDS)
+        .filter(kept::contains)
         .map(host -> new ConfSetting("mesh-seed-address-port", List.of(host, port)))
         .toList();
   }

@@ -1,5 +1,7 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -10,6 +12,7 @@ import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.InitializedPods;
 import io.acko.domain.state.storage.VolumeInitMarker;
@@ -21,6 +24,8 @@ import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Plans the writes of the racks' ConfigMaps. */
 final class ConfigMapSteps {
@@ -28,7 +33,7 @@ final class ConfigMapSteps {
 
   static List<WriteStep> of(ReconcileContext context) {
     ClusterResource owner = context.resource().withoutObservedState();
-    List<String> surplusPods = surplusPods(context);
+    List<String> existingPods = existingPods(context);
     int quorum = MinClusterSize.of(context.observed());
     JsonObject backup =
         StatusBackup.annotations(context.observed(), context.operatorState().operation());
@@ -36,6 +41,7 @@ final class ConfigMapSteps {
         PlannedRefills.isDue(context.observed(), context.operatorState())
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
             : JsonObject.EMPTY;
+    JsonObject members = membersToReach(context);
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {
@@ -45,11 +51,13 @@ final class ConfigMapSteps {
           new Computation.ConfigMap(
               owner,
               rack,
-              surplusPods,
+              existingPods,
               quorum,
               mark,
               backup,
-              startupFiles(context.observed(), rack.id(), mark).overlaidBy(refillDue));
+              startupFiles(context.observed(), rack.id(), mark)
+                  .overlaidBy(refillDue)
+                  .overlaidBy(members));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;
@@ -70,13 +78,47 @@ final class ConfigMapSteps {
         .overlaidBy(new AccessAddressResolver(observed).startupFiles(rack, pods));
   }
 
-  /**
-   * Returns surplus pods that still exist, which stay in the seed list. A new node that knew only
-   * the remaining pods would, while those are down, form its own cluster and accept writes.
-   */
-  private static List<String> surplusPods(ReconcileContext context) {
+  private static List<String> existingPods(ReconcileContext context) {
     return context.topology().statefulSets().stream()
-        .flatMap(set -> set.podsIncludingHibernated().stream().skip(set.target()))
+        .flatMap(set -> set.podsIncludingHibernated().stream())
         .toList();
+  }
+
+  /** A new node that reached no member would form a cluster of its own and accept writes. */
+  private static JsonObject membersToReach(ReconcileContext context) {
+    List<String> members =
+        context.operatorState().disruption().lastStable().stream()
+            .flatMap(stable -> stable.pods().keySet().stream())
+            .filter(context.topology().pods()::contains)
+            .toList();
+    ClusterSpec spec = context.spec();
+    boolean addsPods =
+        IntStream.range(0, spec.racks().size())
+            .filter(i -> spec.rackSizes().get(i) > 0)
+            .anyMatch(
+                i ->
+                    !members.contains(
+                        context
+                            .names()
+                            .pod(spec.racks().get(i).id(), spec.rackSizes().get(i) - 1)));
+    if (!addsPods || !mayHoldData(context, members)) {
+      return JsonObject.EMPTY;
+    }
+    int port = ServerConfig.of(spec, spec.racks().getFirst()).heartbeatPort();
+    return JsonObject.of(
+        StartupFiles.MEMBERS,
+        members.stream()
+            .map(pod -> context.names().podAddress(pod) + "/" + port + "\n")
+            .collect(Collectors.joining()));
+  }
+
+  /** Members that are all down are worth waiting for only if their PVCs have data. */
+  private static boolean mayHoldData(ReconcileContext context, List<String> members) {
+    return context.observed().startedServers().stream()
+            .anyMatch(server -> members.contains(server.pod()))
+        || (context.pvcs().all().stream()
+                .anyMatch(pvc -> pvc.isBound() && members.contains(pvc.pod()))
+            && !DisruptionGuard.allowsTotalDataLoss(
+                context.observed(), context.operatorState(), context.now()));
   }
 }

@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Labels and expands PVCs, deletes those of scaled-down pods if {@code cascadeDelete} is set, and
- * marks reused PVCs for wiping.
+ * Labels and expands PVCs, deletes those of scaled-down pods if {@code cascadeDelete} is set or
+ * else marks them as stale, and marks reused PVCs for wiping.
  *
  * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
  * a recreated cluster has the same name (F047, F048). Deletions are derived in every reconcile, so
@@ -54,9 +54,28 @@ public final class PvcPolicy implements ReconcilePolicy {
     List<ObjectRef> written = steps.stream().map(WriteStep::target).toList();
     pvcs.all().stream()
         .filter(pvc -> !left.contains(pvc) && !written.contains(pvc.object().ref()))
-        .flatMap(pvc -> protectUnused(context, pvc).stream())
+        .flatMap(
+            pvc -> markStale(context, topology, pvc).or(() -> protectUnused(context, pvc)).stream())
         .forEach(steps::add);
     return PolicyResult.of(steps);
+  }
+
+  /**
+   * The mark outlives the StatefulSet, the status and the cluster. A pod that returns clears it.
+   */
+  private static Optional<WriteStep> markStale(
+      ReconcileContext context, RackTopology topology, Pvc pvc) {
+    boolean marked = ClusterPvcs.isMarkedStale(pvc.object());
+    boolean changes =
+        marked
+            ? topology.forPod(pvc.pod()).isPresent()
+            : isScaledDown(context.spec(), topology, pvc)
+                && !hasPod(context.observed(), pvc)
+                && context.operatorState().disruption().scaleDown().isEmpty();
+    return changes && !pvc.isOfOtherCluster(context.resource().uid()) && !pvc.object().terminating()
+        ? Optional.of(
+            WriteStep.Annotate.of(pvc.object(), ObjectNames.STALE, String.valueOf(!marked)))
+        : Optional.empty();
   }
 
   /**
@@ -65,9 +84,10 @@ public final class PvcPolicy implements ReconcilePolicy {
    */
   private static Optional<WriteStep> protectUnused(ReconcileContext context, Pvc pvc) {
     ObservedObject object = pvc.object();
-    boolean ofOtherCluster =
-        ClusterPvcs.clusterUid(object).isPresent() && !pvc.isMarkedBy(context.resource().uid());
-    if (hasPod(context.observed(), pvc) || object.terminating() || ofOtherCluster) {
+
+    if (hasPod(context.observed(), pvc)
+        || object.terminating()
+        || pvc.isOfOtherCluster(context.resource().uid())) {
       return Optional.empty();
     }
     JsonObject annotations = object.body().map("metadata").map("annotations");

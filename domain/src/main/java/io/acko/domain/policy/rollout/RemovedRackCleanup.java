@@ -4,6 +4,8 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
@@ -20,6 +22,7 @@ final class RemovedRackCleanup {
     return Stream.concat(
             topology.statefulSets().stream()
                 .filter(set -> set.rack().isEmpty() && isEmpty(context, set))
+                .filter(set -> arePvcsMarked(context, set))
                 .map(RackStatefulSet::object),
             context.observed().objects().values().stream()
                 .filter(object -> isOrphanedConfigMap(context, topology, object)))
@@ -34,6 +37,14 @@ final class RemovedRackCleanup {
         && set.isObserved()
         && context.observed().pods().stream()
             .noneMatch(pod -> pod.name().startsWith(set.name() + "-"));
+  }
+
+  /** Until its PVCs are marked or deleted, only the StatefulSet shows that they are stale. */
+  private static boolean arePvcsMarked(ReconcileContext context, RackStatefulSet set) {
+    return context.pvcs().all().stream()
+        .filter(pvc -> pvc.rack() == set.id() && !pvc.isOfOtherCluster(context.resource().uid()))
+        .map(Pvc::object)
+        .allMatch(pvc -> pvc.terminating() || ClusterPvcs.isMarkedStale(pvc));
   }
 
   /** Matches the ConfigMap of a removed rack whose StatefulSet is gone. */

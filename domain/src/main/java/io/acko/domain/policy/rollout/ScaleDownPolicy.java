@@ -61,6 +61,12 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
                     .disruption()
                     .scaleDownRollback()
                     .map(ScaleDownPolicy::rolledBack)
+                    // Racks grow before they shrink.
+                    .or(
+                        () ->
+                            topology.pods().size() <= context.spec().size()
+                                ? BlockedScaleUp.of(context)
+                                : Optional.empty())
                     .orElseGet(() -> LastPodRemoval.remove(context, set)));
   }
 

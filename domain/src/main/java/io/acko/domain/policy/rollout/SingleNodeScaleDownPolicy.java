@@ -2,12 +2,14 @@ package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.SingleNodeScaleDown;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.RackTopology;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,7 +21,7 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    if (context.spec().size() != 1 || !lowersFactor(context)) {
+    if (context.spec().size() != 1 || !lowersFactor(context) || needsCorrectedSpec(context)) {
       return new PolicyResult.InSync();
     }
     RackTopology topology = context.topology();
@@ -42,6 +44,16 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
                         "The replication factor is lowered after " + pod.name() + " has terminated",
                         Optional.empty())))
         .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /**
+   * This stage holds back the rest of the spec, which may be what lets a server start again. The
+   * safety checks still protect the last replica if the factor is lowered first.
+   */
+  private static boolean needsCorrectedSpec(ReconcileContext context) {
+    List<ObservedPod> pods = context.observed().pods();
+    return pods.stream().allMatch(pod -> pod.server().isKnownToBeDown())
+        && pods.stream().anyMatch(ObservedPod::isFailing);
   }
 
   /** The ConfigMaps cover the case that no node responds. */

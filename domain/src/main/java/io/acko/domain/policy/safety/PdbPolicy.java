@@ -1,5 +1,6 @@
 package io.acko.domain.policy.safety;
 
+import io.acko.domain.disruption.EvictionChecks;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -23,7 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Manages the PDB, which allows evictions only while the cluster is stable.
+ * Manages the PDB, which allows evictions only while the cluster is stable and they lose no data,
+ * and that of a broken pod once the others hold every record.
  *
  * <p>Kubernetes counts ready pods, and a pod is ready while it still receives migrations, so a
  * fixed PDB would let a second drain remove the last replica. A whole rolling restart costs two
@@ -110,17 +112,23 @@ public final class PdbPolicy implements ReconcilePolicy {
    * evictions after a scale-up, so it is closed before one.
    */
   private static Manifest manifest(
-      ReconcileContext context, Optional<ObservedObject> budget, JsonValue maxUnavailable) {
+      ReconcileContext context, Optional<ObservedObject> budget, JsonValue requested) {
     List<Integer> racks =
         context.topology().statefulSets().stream().map(RackStatefulSet::replicas).toList();
     int pods = racks.stream().mapToInt(Integer::intValue).sum();
-    int evictions =
-        IntOrPercent.read(Optional.of(maxUnavailable)).orElse(IntOrPercent.NONE).roundedUp(pods);
+    int limit = IntOrPercent.read(Optional.of(requested)).orElse(IntOrPercent.NONE).roundedUp(pods);
+    EvictionChecks checks =
+        new EvictionChecks(context.observed(), context.operatorState(), context.now());
+
     Optional<JsonObject> existing = budget.map(ObservedObject::body);
     boolean hasMin = existing.filter(PdbManifest::hasMinAvailable).isPresent();
     if (!isOpen(context, budget) || (hasMin && isAboutToScaleUp(context))) {
-      return PdbManifest.blocking(context.resource(), existing);
+      return checks.allowsEvictingBrokenPods()
+          ? PdbManifest.allowingOnlyUnreadyPods(context.resource(), existing)
+          : PdbManifest.blocking(context.resource(), existing);
     }
+    int evictions = checks.evictableMembers(limit);
+    JsonValue maxUnavailable = evictions == limit ? requested : JsonValue.of(evictions);
     if (!hasMin && racks.stream().noneMatch(rack -> rack > 0 && rack <= evictions && rack < pods)) {
       return PdbManifest.of(context.resource(), maxUnavailable);
     }

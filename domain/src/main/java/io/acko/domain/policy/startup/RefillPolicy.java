@@ -101,12 +101,12 @@ public final class RefillPolicy implements ReconcilePolicy {
         || !nodes.stream().allMatch(node -> isMemberOf(node, members.size()))) {
       return Optional.empty();
     }
-    if (!namespaces.equals(refill.plan().namespaces())) {
+    boolean ignoresMigrations = !refill.plan().awaitsMigrations();
+    // Migrations to a node that has filled up since the restart may never end.
+    boolean stalls = !ignoresMigrations && nodes.stream().anyMatch(RefillPolicy::isFull);
+    if (stalls || !namespaces.equals(refill.plan().namespaces())) {
       return Optional.of(ObservedRefill.KEEP);
     }
-    // Migrations to a node that is full may never end.
-    boolean ignoresMigrations =
-        !refill.plan().awaitsMigrations() || nodes.stream().anyMatch(RefillPolicy::isFull);
     return Optional.of(
         String.join(
             " ",

@@ -132,9 +132,9 @@ record BlockedDisruption(String reason, String message) {
         .min(Instant::compareTo);
   }
 
-  /** A wait for a maintenance window or a backup is never overdue. The timer starts after it. */
+  /** An expected wait is never overdue. The timer starts after it. */
   static boolean canBecomeOverdue(Condition blocked) {
-    return blocked.status() == Status.TRUE && !SafetyCheck.isTimedWait(blocked.reason());
+    return blocked.status() == Status.TRUE && !SafetyCheck.isExpectedWait(blocked.reason());
   }
 
   /** Returns the start times of the current disruption and scale-down. */

@@ -6,11 +6,13 @@ import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.EvictionChecks;
 import io.acko.domain.disruption.RestartDowntime;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -19,6 +21,7 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
@@ -63,7 +66,11 @@ final class ConditionCalculator {
   }
 
   static SortedMap<ConditionType, Condition> of(
-      StatusInput input, ClusterHealth health, MissingMembers missing, PhaseCalculator phase) {
+      StatusInput input,
+      ClusterHealth health,
+      MissingMembers missing,
+      PhaseCalculator phase,
+      Optional<JsonObject> appliedSpec) {
     ConditionCalculator calculator = new ConditionCalculator(input, health, phase);
     calculator.readiness();
     calculator.progress();
@@ -77,7 +84,7 @@ final class ConditionCalculator {
     calculator.members(missing);
     calculator.dataAtRisk();
     calculator.capacity();
-    calculator.disruptions();
+    calculator.disruptions(appliedSpec);
     calculator.accessControl();
     calculator.network();
     calculator.monitoring();
@@ -308,10 +315,12 @@ final class ConditionCalculator {
     }
   }
 
-  private void disruptions() {
+  private void disruptions(Optional<JsonObject> appliedSpec) {
     Optional<BlockedDisruption> blocked = BlockedDisruption.of(input);
-    blocked.ifPresent(
-        one -> put(ConditionType.DISRUPTION_BLOCKED, Status.TRUE, one.reason(), one.message()));
+    blocked
+        .or(() -> refusedDrains(appliedSpec))
+        .ifPresent(
+            one -> put(ConditionType.DISRUPTION_BLOCKED, Status.TRUE, one.reason(), one.message()));
     if (waitingSince()
         .filter(time -> !input.now().isBefore(time.plus(BlockedDisruption.OVERDUE_AFTER)))
         .isPresent()) {
@@ -324,6 +333,23 @@ final class ConditionCalculator {
               + " minutes: "
               + blocked.map(BlockedDisruption::message).orElse(phase.reason()));
     }
+  }
+
+  /** The operator cannot see a drain that waits, so it reports the refusal all the time. */
+  private Optional<BlockedDisruption> refusedDrains(Optional<JsonObject> appliedSpec) {
+    ObservedCluster observed = input.inEffect();
+    // The command in the message must be valid under the status that contains it.
+    ClusterStatus next =
+        observed.resource().status().toBuilder()
+            .appliedSpec(appliedSpec)
+            .conditions(conditions)
+            .build();
+    return new EvictionChecks(
+            observed.withResource(observed.resource().withStatus(next)),
+            input.operatorState(),
+            input.now())
+        .refusal()
+        .map(message -> new BlockedDisruption(EvictionChecks.REASON, message));
   }
 
   /** Returns when the oldest wait or disruption started. */
@@ -442,7 +468,8 @@ final class ConditionCalculator {
             .filter(before -> before.status() == status)
             .filter(
                 before ->
-                    SafetyCheck.isTimedWait(before.reason()) == SafetyCheck.isTimedWait(reason))
+                    SafetyCheck.isExpectedWait(before.reason())
+                        == SafetyCheck.isExpectedWait(reason))
             .map(Condition::lastTransitionTime)
             .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
     conditions.put(

@@ -2,6 +2,8 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.ForeignNodes;
 import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
@@ -79,6 +81,7 @@ record DataRisk(Status status, String reason, String message) {
             .current()
             .filter(one -> one.type() instanceof DisruptionType.Restart)
             .filter(one -> one.pods().keySet().containsAll(lost))
+            .filter(_ -> input.observed().pods().stream().noneMatch(DataRisk::hasFailed))
             .isPresent();
     return RestartDowntime.describe(input.observed().resource(), state)
         .filter(_ -> planned)
@@ -92,5 +95,11 @@ record DataRisk(Status status, String reason, String message) {
                         left
                             + ". Some records may be unavailable until these nodes return with"
                             + " their data, so do not delete their pods or PVCs.")));
+  }
+
+  /** A server that fails after its planned restart loses the writes that it had not flushed. */
+  private static boolean hasFailed(ObservedPod pod) {
+    return pod.server() == ServerContainerState.UNKNOWN
+        || (pod.server() == ServerContainerState.ENDED && !pod.terminating());
   }
 }

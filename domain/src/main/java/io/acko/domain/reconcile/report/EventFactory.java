@@ -332,7 +332,12 @@ public final class EventFactory {
             .filter(condition -> condition.reason().equals(BlockedDisruption.RESTART_FAILED));
     if (failed.isEmpty()) {
       return restart
-          .filter(_ -> before.trueCondition(ConditionType.DISRUPTION_BLOCKED).isEmpty())
+          .filter(
+              _ ->
+                  before
+                      .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+                      .filter(BlockedDisruption::canBecomeOverdue)
+                      .isEmpty())
           .map(condition -> warning("RestartFailed", condition, before));
     }
     // The key also covers a container that runs for a while between its crashes.
@@ -393,7 +398,7 @@ public final class EventFactory {
       return "";
     }
     return PdbManifest.blocksEvictions(apply.manifest())
-        ? " blocks evictions until the Aerospike cluster is stable"
+        ? " blocks evictions until they are safe"
         : " allows evictions";
   }
 

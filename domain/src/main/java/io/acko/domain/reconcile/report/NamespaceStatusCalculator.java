@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Computes the usage and the capacity problems of each namespace. Every value has a hysteresis, so
@@ -258,7 +257,6 @@ public final class NamespaceStatusCalculator {
   }
 
   private static boolean evicts(Node node, CapacitySetting threshold) {
-    return Stream.of(threshold, CapacitySetting.NSUP_PERIOD)
-        .allMatch(setting -> node.storage().settings().getOrDefault(setting, 0L) > 0);
+    return node.storage().evictionThreshold(threshold).isPresent();
   }
 }

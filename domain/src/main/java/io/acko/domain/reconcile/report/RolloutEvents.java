@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.EvictionChecks;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
@@ -24,6 +25,7 @@ final class RolloutEvents {
           SafetyCheck.UPDATED_PODS_READY.reason(),
           SafetyCheck.GENERATION_OBSERVED.reason(),
           SafetyCheck.STATEFULSETS_OBSERVED.reason(),
+          EvictionChecks.REASON,
           BlockedDisruption.RESTART_FAILED);
 
   private RolloutEvents() {}

@@ -78,7 +78,7 @@ public final class StatusCalculator {
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
-            .conditions(ConditionCalculator.of(input, health, missing, phase))
+            .conditions(ConditionCalculator.of(input, health, missing, phase, applied))
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())

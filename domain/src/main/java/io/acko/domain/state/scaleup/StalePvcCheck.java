@@ -98,13 +98,15 @@ public final class StalePvcCheck {
   }
 
   /**
-   * If the StatefulSet exists, the pod was scaled down. Otherwise the PVC is current if it belongs
-   * to this cluster, or if a new cluster adopts all PVCs of a former one.
+   * If the StatefulSet exists, the pod was scaled down. The PVC records that for the time after its
+   * StatefulSet or cluster is deleted. Any other PVC is current if it belongs to this cluster, or
+   * if a new cluster adopts all PVCs of a former one.
    */
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
     boolean owned =
         ClusterPvcs.clusterUid(pvc).equals(Optional.of(observed.resource().uid().text()));
     return RackTopology.of(observed).forRack(rack.id()).isPresent()
+        || ClusterPvcs.isMarkedStale(pvc)
         || (!owned && observed.resource().status().appliedSpec().isPresent());
   }
 

@@ -36,6 +36,11 @@ public record ClusterPvcs(List<Pvc> all) {
     return label(pvc, ObjectNames.CLUSTER_UID_LABEL);
   }
 
+  /** Returns whether a PVC records that its pod was removed from the cluster. */
+  public static boolean isMarkedStale(ObservedObject pvc) {
+    return pvc.body().map("metadata").map("annotations").isTrue(ObjectNames.STALE);
+  }
+
   private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
     return label(object, ObjectNames.RACK_LABEL)
         .filter(_ -> clusterUid(object).equals(Optional.of(observed.resource().uid().text())))

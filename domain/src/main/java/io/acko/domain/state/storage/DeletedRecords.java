@@ -2,11 +2,14 @@ package io.acko.domain.state.storage;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.OperationState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the namespaces in which a planned restart can bring deleted records back. Community Edition
@@ -18,7 +21,7 @@ import java.util.function.Predicate;
 public final class DeletedRecords {
   /** How to keep deleted records deleted. */
   public static final String REMEDY =
-      "set spec.lifecycle.onPlannedRestart: Refill, which needs a replication factor of at least 2";
+      "set spec.lifecycle.onPlannedRestart: Refill, which needs a replication factor of at least 2 and more pods than replicas";
 
   private DeletedRecords() {}
 
@@ -48,6 +51,19 @@ public final class DeletedRecords {
   /** Returns every namespace that is at risk if it has had deletes. */
   public static List<String> possible(ObservedCluster observed, Optional<OperationState> run) {
     return atRisk(observed, run, _ -> true);
+  }
+
+  /**
+   * Returns the namespaces that are to be refilled, are no cache, and have no more pods than
+   * replicas.
+   */
+  public static Stream<String> withoutSpareNode(ClusterSpec spec, ObjectNames names) {
+    return spec.racks().stream()
+        .flatMap(rack -> NamespaceStorage.refilled(spec, rack, names).stream())
+        .filter(
+            name -> spec.size() <= ReplicationFactors.of(spec).byNamespace().getOrDefault(name, 0))
+        .filter(name -> !spec.lifecycle().cacheNamespaces().contains(name))
+        .distinct();
   }
 
   private static boolean isKnown(ObservedCluster observed, String pod, String namespace) {

@@ -26,6 +26,11 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return ClusterPvcs.clusterUid(object).equals(Optional.of(cluster.text()));
   }
 
+  /** Returns whether it is labelled with the UID of another cluster, such as a former one. */
+  public boolean isOfOtherCluster(Uid cluster) {
+    return ClusterPvcs.clusterUid(object).isPresent() && !isMarkedBy(cluster);
+  }
+
   /** Returns whether its phase is Bound. */
   public boolean isBound() {
     return object.body().text("status", "phase").equals(Optional.of("Bound"));

@@ -8,6 +8,7 @@ import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -184,7 +185,7 @@ public final class PendingPods {
           .orElse("is not scheduled");
     }
     return switch (pod.server()) {
-      case ABSENT -> pod.awaitsAddresses() ? "waits for its access addresses" : "is initializing";
+      case ABSENT -> pod.awaitsAddresses() ? "waits for its access addresses" : initialization(pod);
       case ENDED -> "is restarting its server";
       case RUNNING -> "is starting its server or loading data";
       case JOINING -> "is joining the cluster or receiving data";
@@ -300,5 +301,17 @@ public final class PendingPods {
 
   private Stream<ObservedEvent> events(Uid object) {
     return observed.kubernetes().unwatched().events().getOrDefault(object, List.of()).stream();
+  }
+
+  private String initialization(ObservedPod pod) {
+    boolean mustReachMember =
+        observed
+            .object(observed.resource().names().configMap(pod.rack()))
+            .flatMap(map -> map.body().text("data", StartupFiles.MEMBERS))
+            .filter(members -> !members.contains(pod.name() + "."))
+            .isPresent();
+    return mustReachMember
+        ? "is initializing, and must reach the heartbeat port of a member to start"
+        : "is initializing";
   }
 }

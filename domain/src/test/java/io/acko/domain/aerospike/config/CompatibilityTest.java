@@ -6,6 +6,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ACKO's sample resources are valid and render to files that the server accepts. */
 class CompatibilityTest {
-  private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
+  private static final ObjectNames NAMES =
+      new ObjectNames(new ClusterKey("data", "demo"), new ClusterDefaults("demo", 0));
   private static final String SERVICE = "service: {cluster-name: demo, proto-fd-max: 15000}";
   private static final String NETWORK =
       """

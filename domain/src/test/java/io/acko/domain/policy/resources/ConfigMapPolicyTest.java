@@ -23,6 +23,7 @@ class ConfigMapPolicyTest {
         .isEqualTo(
             """
             namespace test {
+            \tconflict-resolution-policy last-update-time
             \treplication-factor 2
             \tstorage-engine memory {
             \t\tdata-size 1073741824

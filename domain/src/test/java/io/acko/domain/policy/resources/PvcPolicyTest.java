@@ -175,6 +175,9 @@ class PvcPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A2");
     assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
         .isInstanceOf(WriteStep.SendInfoCommands.class);
+    ObservedObject pvc = claim(cluster, LAST);
+    assertThat(steps(cluster)).containsExactly(markedStale(pvc));
+    cluster.withObject(PvcFixtures.annotated(pvc, ObjectNames.STALE, "true"));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
   }
 
@@ -202,8 +205,10 @@ class PvcPolicyTest {
                   ClusterSpec.read(TestCluster.spec(3).document().with("rackConfig", racks)))
               .withObject(former);
       assertThat(steps(cluster))
-          .hasSize(cascade ? 1 : 0)
-          .allMatch(WriteStep.Delete.class::isInstance);
+          .singleElement()
+          .matches(
+              step ->
+                  cascade ? step instanceof WriteStep.Delete : step.equals(markedStale(former)));
     }
   }
 
@@ -247,6 +252,10 @@ class PvcPolicyTest {
   }
 
   /** Returns a stable, scaled-down cluster whose last PVC still exists. */
+  private static WriteStep markedStale(ObservedObject pvc) {
+    return WriteStep.Annotate.of(pvc, ObjectNames.STALE, "true");
+  }
+
   private static TestCluster left(boolean cascade) {
     TestCluster two = TestCluster.stable(spec(2, "1Gi", cascade)).withPvcs();
     ObservedObject last = claim(world("1Gi", cascade), LAST);

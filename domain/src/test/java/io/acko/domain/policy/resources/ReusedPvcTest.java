@@ -119,7 +119,8 @@ class ReusedPvcTest {
   }
 
   private static ObservedObject left(ClusterSpec spec) {
-    return TestCluster.stable(spec).withPvcs().observed().object(CLAIM).orElseThrow();
+    ObservedObject pvc = TestCluster.stable(spec).withPvcs().observed().object(CLAIM).orElseThrow();
+    return PvcFixtures.annotated(pvc, ObjectNames.STALE, "true");
   }
 
   private static void put(TestCluster cluster, String state) {

@@ -67,7 +67,8 @@ class DataLossGuardPolicyTest {
     assertThat(isHeld(cluster.withUnappliedSpec(TestCluster.changed(before)))).isFalse();
 
     cluster.withUnappliedSpec(TestCluster.withReplicationFactor(spec("test", OTHER, false), 1));
-    assertThat(cluster.reconcile().plan().steps()).isEmpty();
+    assertThat(cluster.reconcile().plan().steps())
+        .allMatch(step -> step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET);
     assertThat(cluster.status().phaseReason()).contains("would not find its records");
 
     assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();

@@ -185,19 +185,23 @@ class RefillPolicyTest {
   }
 
   @Test
-  void doesNotWaitForMigrationsToNodesWithoutRoom() {
+  void keepsTheStorageIfTheOtherNodesLackRoom() {
+    fillNodes();
+    restart();
+    cluster.reconcile();
+
+    assertThat(commands()).containsExactly(ObservedRefill.KEEP);
+  }
+
+  private void fillNodes() {
     cluster
         .podNames()
         .forEach(
             pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "600000"));
-    restart();
-    cluster.reconcile();
-
-    assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
   }
 
   @Test
-  void stopsWaitingForMigrationsToANodeThatRanOutOfBlocks() {
+  void keepsTheStorageIfANodeRunsOutOfBlocks() {
     restart();
     cluster.reconcile();
     cluster.pod(POD).refill(commands().getFirst(), Optional.empty());
@@ -205,15 +209,17 @@ class RefillPolicyTest {
     cluster.pod(PEER).responses().set("namespace/test/storage-engine.file[0].free_wblocks", "8");
     cluster.reconcile();
 
-    assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
+    assertThat(commands()).containsExactly(ObservedRefill.KEEP);
   }
 
   @Test
-  void wipeThatStoppedWaitingForMigrationsCountsAsALostReplica() {
+  void allowedWipeWithoutRoomCountsAsALostReplica() {
     cluster.withPvcs().reconcile();
-    restart();
+    fillNodes();
+    cluster.withSpec(TestCluster.changed(REFILL)).allowDataLoss("test");
+    awaitRestart();
     cluster.reconcile();
-    cluster.pod(PEER).responses().set("namespace/test/stop_writes", "true");
+    assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
     cluster.pod(POD).refill(commands().getFirst(), Optional.of(ObservedRefill.EMPTIED));
     cluster.reconcile();
     cluster.without(PEER).withoutObject(ObjectNames.pvc("data", PEER)).reconcile();
@@ -268,6 +274,10 @@ class RefillPolicyTest {
   /** Lets the operator restart a pod, whose replacement then waits in its init container. */
   private void restart() {
     cluster.withSpec(TestCluster.changed(REFILL));
+    awaitRestart();
+  }
+
+  private void awaitRestart() {
     for (int i = 0;
         cluster.reconcile().plan().steps().stream().noneMatch(WriteStep::removesPod);
         i++) {

@@ -111,7 +111,7 @@ final class RestartWaiter {
     Optional<Condition> blocked =
         status
             .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(one -> !SafetyCheck.isTimedWait(one.reason()))
+            .filter(one -> !SafetyCheck.isExpectedWait(one.reason()))
             .filter(_ -> status.migration().filter(MigrationStatus::inProgress).isEmpty());
     if (blocked.isEmpty()) {
       lastUnblocked = elapsed;

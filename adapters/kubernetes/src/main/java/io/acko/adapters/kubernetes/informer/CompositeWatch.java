@@ -37,7 +37,7 @@ public final class CompositeWatch implements ClusterWatch {
 
   @Override
   public boolean isWatching() {
-    return clusters.isWatching() && templates.isWatching();
+    return clusters.isWatching();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -103,6 +104,16 @@ final class InformerFactory {
   /** Lists at most one object. Throws if the API server rejects the request. */
   void listOne(ObjectKind kind) {
     page(kind, "", 1);
+  }
+
+  /** Returns whether the API server answers a list of this kind. */
+  boolean canList(ObjectKind kind) {
+    try {
+      listOne(kind);
+      return true;
+    } catch (KubernetesClientException _) {
+      return false;
+    }
   }
 
   private GenericKubernetesResourceList page(ObjectKind kind, String next, long limit) {

@@ -58,10 +58,6 @@ public final class InformerTemplateRepository implements TemplateRepository {
     return errors.last().filter(_ -> !synced());
   }
 
-  boolean isWatching() {
-    return informer.isWatching();
-  }
-
   void stop() {
     informer.stop();
   }

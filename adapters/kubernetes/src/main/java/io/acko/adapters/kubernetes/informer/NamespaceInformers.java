@@ -60,6 +60,7 @@ final class NamespaceInformers {
   private final InformerFactory factory;
   private final ApiDiscovery served;
   private final Set<ObjectKind> started = ConcurrentHashMap.newKeySet();
+  private final Set<SharedIndexInformer<?>> reachable = ConcurrentHashMap.newKeySet();
   private final Map<ObjectKind, CacheStalenessDetector> detectors = new EnumMap<>(ObjectKind.class);
 
   private final Map<ObjectKind, InformerErrors> errors = new EnumMap<>(ObjectKind.class);
@@ -205,9 +206,9 @@ final class NamespaceInformers {
     return changed;
   }
 
-  /** Returns a kind without an open watch. */
+  /** Returns a kind that is disconnected from the API server. */
   Optional<ObjectKind> unwatched() {
-    return firstThat(informer -> !informer.isWatching());
+    return firstThat(informer -> !informer.isWatching() && !reachable.contains(informer));
   }
 
   private Optional<ObjectKind> firstThat(
@@ -247,9 +248,22 @@ final class NamespaceInformers {
     informers.forEach(
         (kind, informer) -> {
           if (served.isServed(kind)) {
+            checkReachable(kind, informer);
             check(kind, informer, now);
           }
         });
+  }
+
+  /**
+   * If its first WebSocket fails, fabric8 8.0.0 watches over plain HTTP from then on, and never
+   * reports that watch as open. It reconnects by itself as long as the API server answers.
+   */
+  private void checkReachable(ObjectKind kind, SharedIndexInformer<?> informer) {
+    if (informer.hasSynced() && !informer.isWatching() && factory.canList(kind)) {
+      reachable.add(informer);
+    } else {
+      reachable.remove(informer);
+    }
   }
 
   private void check(

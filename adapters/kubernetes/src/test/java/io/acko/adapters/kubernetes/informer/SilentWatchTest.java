@@ -49,6 +49,10 @@ class SilentWatchTest {
             "test",
             requestTimeout,
             new RequestMetrics());
+    startCaches();
+  }
+
+  private void startCaches() {
     caches =
         new NamespaceInformers(
             new InformerFactory(client, Optional.of(environment.namespace())), now);
@@ -107,6 +111,21 @@ class SilentWatchTest {
     assertThat(caches.ages(now).get(ObjectKind.POD))
         .as("nothing was missed")
         .isLessThan(CacheStalenessDetector.MAX_IDLE);
+  }
+
+  @Test
+  void watchOverPlainHttpCountsAsConnectedWhileTheServerAnswers() {
+    client = controlPlane.newClient();
+    client.getConfiguration().setOnlyHttpWatches(true);
+    client.getConfiguration().setRequestRetryBackoffLimit(0);
+    startCaches();
+
+    caches.check(now);
+    assertThat(caches.unwatched()).isEmpty();
+
+    controlPlane.stopApiServer();
+    caches.check(now);
+    assertThat(caches.unwatched()).isPresent();
   }
 
   /** Restarting the operator would not help. */

@@ -17,6 +17,7 @@ import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -24,6 +25,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Arrays;
@@ -115,6 +117,22 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             .flatMap(one -> one.map("readinessProbe").map("exec").list("command").texts().stream())
             .anyMatch(ServerProbes.JOINED_FILE::equals);
     return !waitsForCluster || server(pod.key()).filter(mesh::hasJoined).isPresent();
+  }
+
+  /** Returns whether a pod's init container reaches one of the members that it must wait for. */
+  public boolean reachesCluster(StoredObject pod) {
+    List<String> members =
+        PodFiles.of(store, pod)
+            .text(StartupFiles.MEMBERS)
+            .orElse("")
+            .lines()
+            .map(address -> address.substring(0, address.indexOf('.')))
+            .toList();
+    return members.isEmpty()
+        || members.contains(pod.key().name())
+        || members.stream()
+            .flatMap(member -> server(pod.key().sibling(Kinds.POD, member)).stream())
+            .anyMatch(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames());
   }
 
   private ServerConf.ParseResult parseConf(StoredObject pod) {

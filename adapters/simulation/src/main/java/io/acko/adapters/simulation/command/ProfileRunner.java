@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.simulation.operator.OperatorWiring;
-import io.acko.adapters.simulation.scenario.CounterfactualRun;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.seedrun.FailureReport;
 import io.acko.adapters.simulation.scenario.seedrun.SeedRunSummary;
@@ -58,9 +57,10 @@ final class ProfileRunner {
     out.println(
         replay.outcome().firedChoices().size() + " random choices, in chronological order:");
     ShrinkReport.lines(replay.outcome()).forEach(out::println);
-    CounterfactualRun.of(replay.outcome(), scenario)
-        .map(CounterfactualRun::text)
-        .ifPresent(out::println);
+    replay
+        .outcome()
+        .exemptions()
+        .forEach((exemption, count) -> out.println("Exemption " + exemption + ": " + count));
     out.flush();
     return code;
   }

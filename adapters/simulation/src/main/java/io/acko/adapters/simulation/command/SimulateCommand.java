@@ -71,11 +71,11 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--profile",
       paramLabel = "PROFILE",
       description =
-          "Randomized test to run: durability (client writes, one failure at a time), "
+          "Randomized test to run: durability (many changes, few failures), "
               + "swarm (all fault types), short (one minute of swarm), chaos (swarm with "
-              + "client writes), spec-fuzz (valid and invalid spec changes), "
+              + "slow migrations), spec-fuzz (valid and invalid spec changes), "
               + "reverts (edits that cannot complete), "
-              + "deletes (refill restarts while a client deletes), basic (fixed "
+              + "deletes (refill restarts under faults), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();
 

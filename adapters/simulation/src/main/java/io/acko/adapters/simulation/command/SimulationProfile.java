@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /** The values of {@code acko simulate --profile}. */
 public enum SimulationProfile {
-  /** Client writes with one Aerospike node failing at a time. No write may be lost. */
+  /** Many spec changes, and few failures of Aerospike nodes. */
   DURABILITY,
   /** Refill restarts under faults, with client deletes. No deleted record may come back. */
   DELETES,
@@ -14,7 +14,7 @@ public enum SimulationProfile {
   SWARM,
   /** A one-minute version of {@link #SWARM}. */
   SHORT,
-  /** {@link #SWARM} with client writes. Several Aerospike nodes may fail at once. */
+  /** {@link #SWARM} in which one of three seeds has slow migrations. */
   CHAOS,
   /** Random valid and invalid spec changes. */
   SPEC_FUZZ,

@@ -39,13 +39,18 @@ public final class EvictionApi {
   private boolean protects(StoredObject budget, StoredObject pod) {
     boolean waits =
         !pod.pod().running() && (pod.pod().node().isEmpty() || pod.pod().waitingReason().isEmpty());
-    if (pod.terminating() || waits) {
+    if (pod.terminating() || waits || (!isHealthy(pod) && allowsUnreadyPods(budget))) {
       return false;
     }
     long desired = desired(budget);
     long healthy = healthy(budget);
     boolean enoughOthers = !isHealthy(pod) && desired > 0 && healthy >= desired;
     return !enoughOthers && healthy <= desired;
+  }
+
+  /** Returns whether a PDB lets any pod be evicted that is not ready. */
+  public static boolean allowsUnreadyPods(StoredObject budget) {
+    return budget.spec().text("unhealthyPodEvictionPolicy").equals(Optional.of("AlwaysAllow"));
   }
 
   /** Returns the PDB status that the disruption controller would write. */
@@ -71,7 +76,7 @@ public final class EvictionApi {
         .orElseGet(() -> Math.max(0, expected(budget) - most));
   }
 
-  /** Returns whether a PDB allows no eviction, however many pods are ready. */
+  /** Returns whether a PDB allows no eviction of a ready pod, however many there are. */
   public static boolean blocksAll(StoredObject budget) {
     return budget.spec().integer("maxUnavailable").equals(Optional.of(0))
         || budget.spec().text("minAvailable").equals(Optional.of("100%"));

@@ -39,6 +39,7 @@ final class Kubelet implements StoreChange.Listener {
   /** The pods whose server crashed while the kubelet was cut off. */
   private final Set<String> crashedUnnoticed = new TreeSet<>();
 
+  private Predicate<StoredObject> reachesCluster = _ -> true;
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
@@ -52,6 +53,10 @@ final class Kubelet implements StoreChange.Listener {
     this.store = store;
     this.initContainers = new InitContainers(store);
     this.random = engine.seed().stream("kubelet");
+  }
+
+  void setReachabilityCheck(Predicate<StoredObject> check) {
+    reachesCluster = check;
   }
 
   void setPodBehavior(PodBehavior next) {
@@ -109,7 +114,8 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               boolean timedOut = !engine.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
-              if (initContainers.haveAddresses(pod, timedOut)
+              if (reachesCluster.test(pod)
+                  && initContainers.haveAddresses(pod, timedOut)
                   && initContainers.prepareVolumes(
                       pod, timedOut, () -> update(pod, PodState::withVolumesPrepared))) {
                 refill(pod, new RefillRun(info, engine.now()));

@@ -84,6 +84,11 @@ public final class SimulatedKubernetes {
     kubelet.setStartupCheck(server);
   }
 
+  /** Sets whether the init container of a pod reaches the running members. */
+  public void setReachabilityCheck(Predicate<StoredObject> check) {
+    kubelet.setReachabilityCheck(check);
+  }
+
   /** Sets what the readiness probe requires of a newly started server. */
   public void setJoinCheck(Predicate<StoredObject> server) {
     kubelet.setJoinCheck(server);

@@ -37,7 +37,8 @@ import java.util.TreeMap;
  *   <li>While the breaker is open, a stable cluster is polled no more often than a completed one.
  *       That limits the reconciles without a trigger (a change in the last minute, a dropped watch,
  *       a clock change or a due trial).
- *   <li>At most 60 writes per pod are allowed, plus as many for each operator crash or user edit.
+ *   <li>At most 60 writes per pod are allowed, plus as many for each operator crash, user edit or
+ *       pod that someone else removes.
  *   <li>After a {@code Retry-After}, later reconciles must not write before the deadline, unless
  *       the user edits the cluster or the clock changes. Status writes, events and removal of the
  *       force-reconcile annotation are exempt. A write that protects the pods waits only for its
@@ -100,6 +101,12 @@ public final class ApiBudgetOracle implements Oracle {
     changed = change.isOf(Kinds.EVENT) ? changed : engine.now();
     if (change.isOf(Kinds.POD)) {
       mostPods = Math.max(mostPods, store.list(Kinds.POD).size());
+    }
+    if (change.isOfDatabasePod()
+        && change.isRemoved()
+        && !change.before().terminating()
+        && (change.by() == StoreWriter.USER || change.by() == StoreWriter.DRAIN)) {
+      countWithinHour(triggers);
     }
     if (change.isOf(Kinds.CLUSTER) && change.by() == StoreWriter.USER) {
       countWithinHour(triggers);

@@ -82,15 +82,14 @@ public final class AvailabilityOracle implements Oracle {
     }
   }
 
-  /** A batch is approved as a whole, before its first pod is disrupted. */
-  private boolean isOfABatch(StoredObject pod) {
+  /** A batch is approved as a whole. {@link OneDisruptionOracle} checks its size. */
+  private boolean restartsInBatches() {
     return store.list(Kinds.CLUSTER).stream()
-        .flatMap(cluster -> cluster.clusterStatus().operatorState().disruption().current().stream())
-        .anyMatch(one -> one.pods().size() > 1 && one.pods().containsValue(pod.uid()));
+        .anyMatch(cluster -> ClusterSpec.read(cluster.spec()).restartBatch().isPresent());
   }
 
   private void disrupted(StoredObject pod) {
-    if (asked.isEmpty() || (late.isActive() && isOfABatch(pod))) {
+    if (asked.isEmpty() || (late.isActive() && restartsInBatches())) {
       return;
     }
     String name = pod.key().toString();
@@ -194,24 +193,30 @@ public final class AvailabilityOracle implements Oracle {
    * pod must be restarted last if it alone has a new namespace.
    */
   static boolean awaitsSidecarFix(ObjectStore store, StoredObject pod) {
-    Optional<String> revision = pod.label("controller-revision-hash");
+
     return pod.pod().containersReady()
         && !pod.terminating()
         && pod.unpullableContainer().isPresent()
-        && store.list(Kinds.STATEFUL_SET).stream()
-            .filter(set -> pod.owner().equals(Optional.of(set.uid())))
-            .anyMatch(set -> !set.body().text("status", "updateRevision").equals(revision));
+        && isOutdated(store, pod);
   }
 
-  private record Node(Optional<String> podProblem, Optional<Membership> standing) {
+  /** Returns whether the pod's StatefulSet has a newer revision. */
+  static boolean isOutdated(ObjectStore store, StoredObject pod) {
+    Optional<String> revision = pod.label("controller-revision-hash");
+    return store.list(Kinds.STATEFUL_SET).stream()
+        .filter(set -> pod.owner().equals(Optional.of(set.uid())))
+        .anyMatch(set -> !set.body().text("status", "updateRevision").equals(revision));
+  }
+
+  private record Node(Optional<String> podProblem, Optional<Membership> clusterView) {
     /** Nodes that have not joined any cluster share a key but are not in the same cluster. */
     boolean isWith(Node other) {
-      return standing.filter(own -> own.size() > 0).isPresent()
-          && standing.map(Membership::key).equals(other.standing.map(Membership::key));
+      return clusterView.filter(own -> own.size() > 0).isPresent()
+          && clusterView.map(Membership::key).equals(other.clusterView.map(Membership::key));
     }
 
     Optional<String> unavailable(int members) {
-      return podProblem.or(() -> standing.flatMap(server -> server.unsettled(members)));
+      return podProblem.or(() -> clusterView.flatMap(server -> server.unsettled(members)));
     }
   }
 

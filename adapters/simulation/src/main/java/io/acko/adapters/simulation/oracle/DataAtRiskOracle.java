@@ -13,6 +13,7 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class DataAtRiskOracle implements Oracle {
   private List<String> records = List.of();
   private List<String> unreported = List.of();
   private boolean reported;
+  private final UserConsent consent;
 
   /** The UIDs of the pods whose replacement emptied their storage for a refill. */
   private final Set<String> refilled = new TreeSet<>();
@@ -51,6 +53,7 @@ public final class DataAtRiskOracle implements Oracle {
       SimulatedClient client,
       OracleViolations violations) {
     this.store = store;
+    this.consent = new UserConsent(store);
     this.aerospike = aerospike;
     this.client = client;
     this.violations = violations;
@@ -73,6 +76,11 @@ public final class DataAtRiskOracle implements Oracle {
 
   @Override
   public void changed(StoreChange change) {
+    consent.changed(change);
+    // A loss that the user has accepted needs no report.
+    if (change.isOfDatabasePod() && change.isRemoved() && consent.covers(change.before())) {
+      records = List.of();
+    }
     if (change.isOfDatabasePod()
         && change.before().pod().refillReport().isEmpty()
         && change.after().pod().refillReport().equals(Optional.of(ObservedRefill.EMPTIED))) {
@@ -92,7 +100,12 @@ public final class DataAtRiskOracle implements Oracle {
       unreported = List.of();
       return;
     }
-    if (claimsLoss(change.after()) && !after.possibleDataLoss().equals(before.possibleDataLoss())) {
+    // A cache that regresses can make the operator repeat a true report with a later time.
+    if (claimsLoss(change.after())
+        && !after
+            .possibleDataLoss()
+            .map(PossibleDataLoss::pods)
+            .equals(before.possibleDataLoss().map(PossibleDataLoss::pods))) {
       requireLostStorage(before, after);
     }
     reported |= claimsLoss(change.after());

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventDedupOracle implements Oracle {
   private static final List<String> OPENINGS = List.of("PermanentError", "CircuitBreakerActive");
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final int MOST_OF_ONE_REASON = 40;
+  private static final int MAX_PER_REASON = 40;
 
   private final SimulationEngine engine;
   private final OracleViolations violations;
@@ -50,6 +50,9 @@ public final class EventDedupOracle implements Oracle {
   private int openingsSeen;
   private int upgrades;
 
+  /** Each change of a pod's readiness justifies one more event. */
+  private int readinessChanges;
+
   public EventDedupOracle(SimulationEngine engine, OracleViolations violations) {
     this.engine = engine;
     this.violations = violations;
@@ -59,6 +62,9 @@ public final class EventDedupOracle implements Oracle {
   public void changed(StoreChange change) {
     if (!change.isOf(Kinds.EVENT)) {
       state++;
+    }
+    if (change.isOfDatabasePod() && change.before().pod().ready() != change.after().pod().ready()) {
+      readinessChanges++;
     }
     if (change.isOf(Kinds.CLUSTER)) {
       Uid uid = change.after().uid();
@@ -144,7 +150,9 @@ public final class EventDedupOracle implements Oracle {
                 + " recorded in the status");
       }
     }
-    Deque<Instant> times = recent.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
+    // Each rack has a ConfigMap, and each pod that is added or removed changes all of them.
+    String subject = reason.equals("ConfigMapUpdated") ? message : "";
+    Deque<Instant> times = recent.computeIfAbsent(uid + reason + subject, _ -> new ArrayDeque<>());
     times.addLast(engine.now());
     while (times.getFirst().plus(HOUR).isBefore(engine.now())) {
       times.removeFirst();
@@ -154,7 +162,7 @@ public final class EventDedupOracle implements Oracle {
     if (before != null && before == state && times.size() > 1) {
       violations.report(this, reason + " was emitted again for the same state: " + message);
     }
-    if (times.size() > MOST_OF_ONE_REASON) {
+    if (times.size() > MAX_PER_REASON + readinessChanges) {
       violations.report(this, reason + " was emitted " + times.size() + " times within an hour");
     }
   }

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -25,7 +24,7 @@ public final class EvictionOracle implements Oracle {
         || change.before().terminating()) {
       return;
     }
-    List<AuditResult.Lost> lost = replicas.lastReplicasOn(change.key());
+    List<String> lost = replicas.lastReplicasOn(change.before(), StoreWriter.DRAIN, true);
     if (!lost.isEmpty()) {
       violations.report(
           this,

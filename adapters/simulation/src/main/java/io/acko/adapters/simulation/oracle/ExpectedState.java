@@ -173,6 +173,9 @@ final class ExpectedState {
         .filter(most -> !most.asText().equals(desired.asText()))
         // A lower value is correct if that many pods could hold all replicas.
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
+        // With one replica on several nodes, every eviction loses writes.
+        .filter(
+            _ -> spec.size() == 1 || !ReplicationFactors.of(spec).byNamespace().containsValue(1))
         // A hibernated cluster has no pods to evict.
         .filter(_ -> !spec.disruptionBudgetDisabled() && !isHibernated())
         .map(most -> "the PDB has maxUnavailable " + most.asText().orElse(""));

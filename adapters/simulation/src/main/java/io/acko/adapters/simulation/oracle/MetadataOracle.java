@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that a secondary index and a UDF survive restarts, refills and hibernation. */
-public final class MetadataOracle implements Oracle {
+public final class MetadataOracle implements Oracle, MeshListener {
   private static final String CREATE_INDEX =
       "sindex-create:namespace=test;set=demo;indexname=by_v;bin=v;type=numeric";
   private static final String PUT_UDF =
@@ -22,11 +24,13 @@ public final class MetadataOracle implements Oracle {
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
+  private final Mesh mesh;
   private boolean created;
 
   public MetadataOracle(
       ObjectStore store, SimulatedAerospike aerospike, OracleViolations violations) {
     this.store = store;
+    this.mesh = aerospike.mesh();
     this.aerospike = aerospike;
     this.violations = violations;
   }
@@ -34,11 +38,25 @@ public final class MetadataOracle implements Oracle {
   /** Creates the index and the UDF when the cluster is first complete. */
   @Override
   public void changed(StoreChange change) {
+    if (change.isOf(Kinds.PVC) && change.isRemoved()) {
+      created &= isOnARunningServer();
+    }
     if (!created
         && change.isOf(Kinds.CLUSTER)
         && change.after().clusterStatus().phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
       created = store.list(Kinds.POD).stream().anyMatch(pod -> create(pod.key()));
     }
+  }
+
+  /** Without a PVC, the metadata survives only as long as a member runs that has it. */
+  @Override
+  public void stopped(Server server) {
+    created &= !store.list(Kinds.PVC).isEmpty() || isOnARunningServer();
+  }
+
+  private boolean isOnARunningServer() {
+    return mesh.running().stream()
+        .anyMatch(server -> !server.metadata().entries(Module.SINDEX).isEmpty());
   }
 
   private boolean create(ObjectKey pod) {

@@ -9,7 +9,6 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.DisruptionType;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. The only
- * exception is the target of a repair: if all other nodes report a cluster without it, or if it is
- * the only node, its Kubernetes node is unreachable and the user has allowed the data loss.
+ * exception is the pod that is replaced: if all other nodes report a cluster without it, or if it
+ * is the only node, its Kubernetes node is unreachable and the user has allowed the data loss.
  */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations violations;
@@ -53,10 +52,12 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
       answers.put(key, nodes);
     }
-    if (call instanceof IoRequest.Write(var owner, WriteStep step) && step.disrupts()) {
+    if (call instanceof IoRequest.Write(var owner, WriteStep step)
+        && step.disrupts()
+        && !hibernatesWithOverride(step, owner)) {
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
           new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));
-      if (step instanceof WriteStep.RestartPod restart && isRepair(owner)) {
+      if (step instanceof WriteStep.RestartPod restart) {
         if (nodes.keySet().equals(Set.of(restart.pod())) && isLostWithOverride(restart, owner)) {
           return;
         }
@@ -68,20 +69,18 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     }
   }
 
+  /** The user has asked to stop all pods, and accepts the loss of their data. */
+  private static boolean hibernatesWithOverride(WriteStep step, ClusterResource cluster) {
+    return step instanceof WriteStep.Scale scale
+        && scale.replicas() == 0
+        && cluster.lifecycle().isHibernated()
+        && cluster.annotations().containsKey(DataLossOverride.ANNOTATION);
+  }
+
   private boolean isLostWithOverride(WriteStep.RestartPod restart, ClusterResource cluster) {
     return restart.method() == WriteStep.RemovalMethod.FORCE
         && lostPods.contains(restart.precondition().uid().text())
         && cluster.annotations().containsKey(DataLossOverride.ANNOTATION);
-  }
-
-  private static boolean isRepair(ClusterResource cluster) {
-    return cluster
-        .status()
-        .operatorState()
-        .disruption()
-        .current()
-        .filter(one -> one.type() instanceof DisruptionType.Repair)
-        .isPresent();
   }
 
   private static boolean hasLeft(String pod, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {

@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,10 +16,10 @@ import java.util.TreeSet;
 
 /**
  * Checks that the operator disrupts a ready pod only after the previous one is ready again or
- * permanently removed. Hibernation is exempt. A batch may be as large as the replication factor
- * minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a repair. An
- * unscheduled pod without a PVC counts as removed once the spec no longer has it, because its
- * StatefulSet must remove the later pods first (ADR 0076).
+ * permanently removed. Hibernation is exempt. A batch has the requested size, up to the replication
+ * factor minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a
+ * repair. An unscheduled pod without a PVC counts as removed once the spec no longer has it,
+ * because its StatefulSet must remove the later pods first (ADR 0076).
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
@@ -28,7 +29,7 @@ public final class OneDisruptionOracle implements Oracle {
   private final Set<String> repaired = new TreeSet<>();
   private boolean ignoresPods;
 
-  /** The largest batch size so far, since a reconcile may act on an older spec. */
+  /** The largest batch that a spec has allowed since no pod was disrupted. */
   private int maxBatch = 1;
 
   private final HibernationTracker hibernation = new HibernationTracker();
@@ -42,7 +43,10 @@ public final class OneDisruptionOracle implements Oracle {
   public void changed(StoreChange change) {
     hibernation.changed(change);
     if (change.isOf(Kinds.CLUSTER)) {
-      maxBatch = Math.max(maxBatch, batch(change.after().spec()));
+      maxBatch =
+          Math.max(
+              disrupted.isEmpty() ? batch(change.before().spec()) : maxBatch,
+              batch(change.after().spec()));
       ignoresPods = change.after().spec().at("rackConfig", "maxIgnorablePods").isPresent();
     } else if (change.isOfDatabasePod()) {
       pod(change);
@@ -136,17 +140,17 @@ public final class OneDisruptionOracle implements Oracle {
   }
 
   private static int batch(JsonObject spec) {
-    boolean asked =
-        spec.get("rollingUpdateBatchSize")
-            .or(() -> spec.map("rackConfig").get("rollingUpdateBatchSize"))
-            .isPresent();
-    return asked
-        ? spec.map("aerospikeConfig").list("namespaces").maps().stream()
-            .mapToInt(
-                one -> one.get("replication-factor").flatMap(JsonValue::asInteger).orElse(2) - 1)
+    int requested =
+        ClusterSpec.read(spec)
+            .restartBatch()
+            .map(batch -> batch.of(ClusterSpec.MAX_SIZE))
+            .orElse(1);
+    int tolerated =
+        spec.map("aerospikeConfig").list("namespaces").maps().stream()
+            .mapToInt(namespace -> namespace.integer("replication-factor").orElse(2) - 1)
             .min()
-            .orElse(1)
-        : 1;
+            .orElse(1);
+    return Math.max(1, Math.min(requested, tolerated));
   }
 
   private static Optional<Integer> replicas(StoredObject set) {

@@ -17,9 +17,8 @@ import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.LifecycleSettings;
-import io.acko.domain.spec.OnDemandOperation;
-import io.acko.domain.status.DisruptionType;
+import io.acko.domain.state.scaleup.StalePvcCheck;
+import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,6 +51,9 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   /** The operator compares its clock with the time at which it recorded the restart. */
   private static final Duration CLOCK_MATTERS = Duration.ofMinutes(2);
 
+  /** How long before a removal the operator may have last queried the servers. */
+  private static final Duration LAST_CHECK = Duration.ofMinutes(1);
+
   private final SimulationEngine engine;
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
@@ -59,6 +61,8 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
 
   private final Mesh mesh;
   private final OracleViolations violations;
+  private final ExemptionOracle exemptions;
+  private final RefillRequests requests;
   private final HibernationTracker hibernation = new HibernationTracker();
 
   /** The records that must stay deleted. */
@@ -69,6 +73,15 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
 
   /** The pods whose next server must start empty, with the time of their deletion. */
   private final Map<String, Instant> refilling = new TreeMap<>();
+
+  /** The pods that the operator deleted while a refill was requested, with the time. */
+  private final Map<String, Instant> requested = new TreeMap<>();
+
+  /** The pods that a scale-down has removed, with the time. Their PVCs are stale. */
+  private final Map<String, Instant> removed = new TreeMap<>();
+
+  private Instant failedAt = Instant.MIN;
+  private Instant readyAt = Instant.MIN;
 
   private int clockChanges;
   private Instant clockChangedAt = Instant.MIN;
@@ -84,7 +97,10 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       ObjectStore store,
       SimulatedAerospike aerospike,
       OperatorClock clock,
+      ExemptionOracle exemptions,
       OracleViolations violations) {
+    this.exemptions = exemptions;
+    this.requests = new RefillRequests(store);
     this.engine = engine;
     this.store = store;
     this.aerospike = aerospike;
@@ -102,7 +118,15 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     } else if (!degraded && !hasDiverged()) {
       deleted.add(key);
       incomplete.add(key);
+    } else {
+      exemptions.use(Exemption.DELETE_MISSED_A_COPY);
     }
+  }
+
+  /** Records that a client writes a key again. */
+  public void rewritten(String set, String name) {
+    deleted.remove(new Key(set, name));
+    incomplete.remove(new Key(set, name));
   }
 
   /** Records a truncation. It misses isolated nodes, and records from a node with a fast clock. */
@@ -116,7 +140,19 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
+    requests.changed(change);
+    if (change.by() == StoreWriter.USER
+        && change.isRemoved()
+        && (change.isOf(Kinds.CLUSTER) || change.isOf(Kinds.STATEFUL_SET))) {
+      // The user has interrupted these scale-downs, so their PVCs may hold the last replicas.
+      removed.values().removeIf(readyAt::isBefore);
+      requested.clear();
+    }
     if (change.isOf(Kinds.CLUSTER)) {
+      if (change.by() == StoreWriter.OPERATOR
+          && change.after().clusterStatus().trueCondition(ConditionType.READY).isPresent()) {
+        readyAt = engine.now();
+      }
       if (!refilling.isEmpty() && !ClusterSpec.read(change.after().spec()).requestsRefill()) {
         refilling.clear();
       }
@@ -134,28 +170,41 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   }
 
   private void stopping(StoredObject pod, StoreWriter by) {
+    String name = pod.key().name();
     boolean scaledDown =
         by == StoreWriter.STATEFUL_SET_CONTROLLER && !hibernation.isAllowed() && pod.pod().ready();
-    if (by == StoreWriter.OPERATOR
-        && !delayedWrite
-        && !isRepairOfUnreadyPod(pod)
-        && isRefillRequested(pod)) {
-      if (!degraded && pod.pod().running()) {
-        refilling.put(pod.key().name(), engine.now());
+    boolean refills = by == StoreWriter.OPERATOR && requests.includes(pod);
+    if (refills && pod.pod().ready()) {
+      requested.put(name, engine.now());
+    }
+    if (scaledDown) {
+      removed.put(name, engine.now());
+      // The removal of the only replica loses records, as a failure does.
+      if (namespaces()
+          .anyMatch(data -> data.node().setting(NAMESPACE, "replication-factor") == 1)) {
+        onFailure();
       }
-    } else if (!scaledDown) {
+    } else if (!refills
+        || delayedWrite
+        || hasFailedToBecomeReady(pod)
+        || !canOthersHoldAllReplicas()) {
       onFailure();
+    } else if (!degraded && pod.pod().running()) {
+      refilling.put(name, engine.now());
     }
   }
 
+  private boolean canOthersHoldAllReplicas() {
+    List<Server> servers = mesh.running();
+    return servers.stream()
+        .allMatch(server -> server.setting(NAMESPACE, "replication-factor") < servers.size());
+  }
+
   /** A pod that has had time to become Ready and has not counts as failed. */
-  private boolean isRepairOfUnreadyPod(StoredObject pod) {
+  private boolean hasFailedToBecomeReady(StoredObject pod) {
     long latestStart = engine.now().minus(PlannedRefills.STARTUP_GRACE).toEpochMilli();
     return aerospike.server(pod.key()).filter(server -> server.started() <= latestStart).isPresent()
-        && store.list(Kinds.CLUSTER).stream()
-            .flatMap(
-                cluster -> cluster.clusterStatus().operatorState().disruption().current().stream())
-            .anyMatch(one -> !pod.pod().ready() || one.type() instanceof DisruptionType.Repair);
+        && !pod.pod().ready();
   }
 
   @Override
@@ -168,54 +217,70 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     delayedWrite = false;
   }
 
-  private boolean isRefillRequested(StoredObject pod) {
-    return store.list(Kinds.CLUSTER).stream().anyMatch(cluster -> requestsRefill(cluster, pod));
-  }
-
-  private static boolean requestsRefill(StoredObject cluster, StoredObject pod) {
-    ClusterSpec spec = ClusterSpec.read(cluster.spec());
-    return LifecycleSettings.in(cluster.spec()).refillsOnRestart()
-        || cluster
-            .clusterStatus()
-            .operatorState()
-            .operation()
-            .filter(run -> pod.uid().equals(run.pendingPods().get(pod.key().name())))
-            .flatMap(run -> spec.operation().filter(request -> request.id().equals(run.id())))
-            .filter(OnDemandOperation::refill)
-            .isPresent();
-  }
-
   @Override
   public void failed(Server server) {
     onFailure();
   }
 
+  @Override
+  public void isolated(Server server) {
+    onFailure();
+  }
+
   private void onFailure() {
     degraded = true;
+    failedAt = engine.now();
     refilling.clear();
     exemptIncomplete();
   }
 
   private void exemptIncomplete() {
-    incomplete.stream().filter(this::exists).forEach(deleted::remove);
+    for (Key key : incomplete) {
+      if (exists(key)) {
+        deleted.remove(key);
+        exemptions.use(Exemption.DELETE_MISSED_A_COPY);
+      }
+    }
     incomplete.clear();
   }
 
   @Override
   public void started(Server server) {
-    Optional<Instant> since =
-        server.startParameters().names().stream()
-            .flatMap(name -> Stream.ofNullable(refilling.remove(name)))
-            .findFirst();
+    Optional<Instant> since = take(refilling, server);
+    Optional<Instant> restart = take(requested, server);
+    Optional<Instant> removal = take(removed, server);
     if (server.namespaces().stream().allMatch(one -> one.objects().all() == 0)) {
       return;
     }
     List<Key> loaded = deleted.stream().filter(key -> has(server, key)).toList();
     if (since.filter(this::wasRefillPossible).isPresent()) {
       report("node " + server + " was restarted by the operator and loaded", loaded);
+    } else if (removal.isPresent()) {
+      startedOnStalePvc(server, removal.get());
+    } else if (!loaded.isEmpty()) {
+      restart.ifPresentOrElse(
+          time -> exemptions.use(Exemption.REFILL_ABANDONED, time),
+          () -> exemptions.use(Exemption.COLD_START));
     }
     loaded.forEach(deleted::remove);
     onFailure();
+  }
+
+  private static Optional<Instant> take(Map<String, Instant> pods, Server server) {
+    return server.startParameters().names().stream()
+        .flatMap(name -> Stream.ofNullable(pods.remove(name)))
+        .findFirst();
+  }
+
+  private void startedOnStalePvc(Server server, Instant removal) {
+    if (store.list(Kinds.CLUSTER).stream()
+        .anyMatch(cluster -> cluster.annotation(StalePvcCheck.ANNOTATION).isPresent())) {
+      exemptions.use(Exemption.USER_CONSENT);
+    } else if (failedAt.isAfter(removal.minus(LAST_CHECK))) {
+      exemptions.use(Exemption.SCALE_DOWN_ROLLED_BACK, removal);
+    } else {
+      violations.report(this, "node " + server + " started on the PVC of a removed pod");
+    }
   }
 
   private boolean wasRefillPossible(Instant since) {
@@ -262,13 +327,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
         store.list(Kinds.POD).stream().filter(pod -> !pod.isPreflightPod()).toList();
     return servers.size() == pods.size()
         && pods.stream().allMatch(pod -> pod.pod().ready() && !pod.terminating())
-        && servers.stream()
-            .allMatch(
-                server ->
-                    !server.isCutOff()
-                        && server.clusterView().migrateAllowed()
-                        && server.clusterView().size() == servers.size())
-        && namespaces().allMatch(one -> one.counters().remaining() + one.counters().signals() == 0);
+        && servers.stream().allMatch(server -> server.isStableMemberOf(servers.size()));
   }
 
   private boolean hasDiverged() {

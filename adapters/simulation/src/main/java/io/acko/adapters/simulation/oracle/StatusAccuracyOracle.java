@@ -187,7 +187,7 @@ public final class StatusAccuracyOracle implements Oracle {
       ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), pod.name());
       store
           .get(at)
-          .filter(there -> there.uid().equals(pod.uid()))
+          .filter(there -> there.resourceVersion().equals(pod.version()))
           .filter(there -> !isAsTemplate(there, view))
           .ifPresent(_ -> violations.report(this, "Completed although " + at + " is out of date"));
     }

@@ -1,8 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
-import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
@@ -14,16 +12,16 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.DisruptionType;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Checks each time that a PVC with data is erased and then used again. The server that wrote the
  * data must have been stopped for a planned restart, not by a crash, an eviction or a hibernation,
- * and every acknowledged record must have another copy.
+ * every acknowledged record must have another copy, and enough servers must run to hold all
+ * replicas.
  */
 public final class WipeOracle implements Oracle, MeshListener {
   private static final String NAMESPACE = "test";
@@ -32,21 +30,33 @@ public final class WipeOracle implements Oracle, MeshListener {
   private final Mesh mesh;
   private final SimulatedClient client;
   private final OracleViolations violations;
+  private final HistoryOracle history;
+  private final RefillRequests requests;
+  private final ExemptionOracle exemptions;
   private final HibernationTracker hibernation = new HibernationTracker();
 
-  /**
-   * The UIDs of the pods whose restart the operator has recorded, which it does before deleting.
-   */
+  /** The UIDs of the pods that the operator deleted, or whose restart was due. */
   private final Set<String> restarted = new TreeSet<>();
 
-  /** Those of them that may have accepted writes in isolation after the operator's last check. */
+  /** The UIDs of the pods that may have accepted writes in isolation. */
   private final Set<String> isolated = new TreeSet<>();
+
+  /** The UIDs of the pods whose loss the user has accepted. */
+  private final Set<String> accepted = new TreeSet<>();
 
   /** The pods that answered the operator's last query. It cannot know of a later crash. */
   private final Set<String> answered = new TreeSet<>();
 
   public WipeOracle(
-      ObjectStore store, Mesh mesh, SimulatedClient client, OracleViolations violations) {
+      ObjectStore store,
+      Mesh mesh,
+      SimulatedClient client,
+      HistoryOracle history,
+      ExemptionOracle exemptions,
+      OracleViolations violations) {
+    this.history = history;
+    this.requests = new RefillRequests(store);
+    this.exemptions = exemptions;
     this.store = store;
     this.mesh = mesh;
     this.client = client;
@@ -64,28 +74,31 @@ public final class WipeOracle implements Oracle, MeshListener {
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
+    requests.changed(change);
     if (change.isOfDatabasePod()
         && hibernation.isAllowed()
         && change.by() == StoreWriter.STATEFUL_SET_CONTROLLER
         && change.after().terminating()) {
       restarted.clear();
-    } else if (change.isOf(Kinds.CLUSTER)) {
-      change.after().clusterStatus().operatorState().disruption().current().stream()
-          .filter(one -> one.type() instanceof DisruptionType.Restart)
-          .flatMap(one -> one.pods().entrySet().stream())
-          .filter(pod -> answered.contains(pod.getKey()))
-          .forEach(pod -> restarted.add(pod.getValue().text()));
+    } else if (change.isOfDatabasePod()
+        && change.isRemoved()
+        && !change.before().terminating()
+        && answered.contains(change.key().name())
+        && (change.by() == StoreWriter.OPERATOR || requests.isDue(change.before()))) {
+      restarted.add(change.before().uid().text());
+    }
+    if (change.isOfDatabasePod()
+        && change.isRemoved()
+        && history
+            .exemptionForStop(change.by(), change.before())
+            .equals(Optional.of(Exemption.USER_CONSENT))) {
+      accepted.add(change.before().uid().text());
     }
   }
 
   @Override
-  public void failed(Server server) {
-    if (server.isCutOff()) {
-      mesh.running().stream()
-          .map(WipeOracle::podUid)
-          .filter(restarted::contains)
-          .forEach(isolated::add);
-    }
+  public void isolated(Server server) {
+    isolated.add(podUid(server));
   }
 
   /** The volume for unmounted paths is named after the pod. */
@@ -115,27 +128,23 @@ public final class WipeOracle implements Oracle, MeshListener {
       violations.report(
           this, "node " + server + " was wiped, but the operator had not restarted it");
     }
-    Set<String> last = new TreeSet<>(kept(erased).toList());
+    Set<String> last = new TreeSet<>(client.currentIn(erased));
     mesh.data().stream()
         .filter(other -> other.namespace().equals(NAMESPACE))
-        .flatMap(this::kept)
+        .flatMap(other -> client.currentIn(other).stream())
         .forEach(last::remove);
-    if (!last.isEmpty() && !isolated.contains(podUid(server))) {
+    if (!last.isEmpty() && history.hasFault() && isolated.contains(podUid(server))) {
+      exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
+    } else if (!last.isEmpty()) {
       violations.report(this, "node " + server + " was wiped with the last copy of " + last);
+    } else if (restarted.contains(podUid(server))
+        && mesh.running().size() < server.setting(NAMESPACE, "replication-factor")) {
+      if (accepted.contains(podUid(server))) {
+        exemptions.use(Exemption.USER_CONSENT);
+      } else {
+        violations.report(
+            this, "node " + server + " was wiped with too few servers for all replicas");
+      }
     }
-  }
-
-  /** Returns the keys for which the data has the acknowledged value. */
-  private Stream<String> kept(NodeNamespace data) {
-    return client
-        .audit(
-            key ->
-                data.record(key)
-                    .<Read>map(one -> new Read.Found(one.value(), one.generation()))
-                    .orElseGet(Read.NotFound::new))
-        .stream()
-        .flatMap(
-            result ->
-                result instanceof AuditResult.Kept(String key) ? Stream.of(key) : Stream.empty());
   }
 }

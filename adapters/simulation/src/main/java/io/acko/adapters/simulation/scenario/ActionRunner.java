@@ -9,13 +9,13 @@ import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 
 /** Schedules and executes random {@link ScenarioAction}s. */
 final class ActionRunner {
-  private static final int MAX_PODS = 5;
 
   /** The replication factor is 2. */
   private static final int MIN_PODS = 2;
@@ -36,7 +36,7 @@ final class ActionRunner {
     this.user = env.user();
     this.operator = env.operator();
     this.rejections = env.writeRejections();
-    this.random = engine.seed().stream("drama");
+    this.random = engine.seed().stream("user-actions");
   }
 
   /** Schedules the given number of actions at random times. */
@@ -87,7 +87,7 @@ final class ActionRunner {
   private void rewrite(ScenarioAction action) {
     SpecBuilder specBuilder = user.spec();
     switch (action) {
-      case GROW -> specBuilder.size(Math.min(MAX_PODS, specBuilder.size() + 1));
+      case GROW -> specBuilder.size(Math.min(ClusterSpec.MAX_SIZE, specBuilder.size() + 1));
       case SHRINK ->
           specBuilder.size(
               specBuilder.size() > MIN_PODS ? specBuilder.size() - 1 : specBuilder.size());

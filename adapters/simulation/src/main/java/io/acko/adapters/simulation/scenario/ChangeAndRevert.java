@@ -8,6 +8,8 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 
 /** Changes the spec of a stable cluster, reverts it, and compares the result. */
@@ -22,7 +24,7 @@ final class ChangeAndRevert {
   ChangeAndRevert(SimulationEnvironment env, OracleSet oracles) {
     this.env = env;
     this.oracles = oracles;
-    this.random = env.engine().seed().stream("excursion");
+    this.random = env.engine().seed().stream("change-and-revert");
   }
 
   /** Runs the check in one of five runs. */
@@ -59,7 +61,8 @@ final class ChangeAndRevert {
     return switch (random.nextInt(4)) {
       case 0 ->
           spec.with(
-              "size", JsonValue.of(1 + spec.get("size").flatMap(JsonValue::asInteger).orElse(1)));
+              "size",
+              JsonValue.of(Math.min(ClusterSpec.MAX_SIZE, 1 + spec.integer("size").orElse(1))));
       case 1 -> spec.with("image", JsonValue.of("aerospike:ce-8.1.2.99"));
       case 2 -> {
         JsonObject labels = JsonObject.EMPTY.with("excursion", JsonValue.of("yes"));
@@ -78,6 +81,8 @@ final class ChangeAndRevert {
   private List<String> picture() {
     return EndState.of(env.kubernetes().store()).stream()
         .filter(line -> !line.startsWith(CLAIMS))
+        // A PDB keeps minAvailable once it has needed it (ADR 0027). Convergence checks its effect.
+        .filter(line -> !line.startsWith(ObjectKind.POD_DISRUPTION_BUDGET.kind()))
         .toList();
   }
 }

@@ -102,7 +102,7 @@ public final class ClientLoad {
         .toList();
   }
 
-  private Optional<DataPath> connection() {
+  Optional<DataPath> connection() {
     List<StoredObject> pods = env.user().pods();
     int first = pods.isEmpty() ? 0 : random.nextInt(pods.size());
     for (int i = 0; i < pods.size(); i++) {

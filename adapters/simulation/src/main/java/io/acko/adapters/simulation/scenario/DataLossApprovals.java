@@ -75,6 +75,8 @@ public final class DataLossApprovals implements StoreChange.Listener {
         .flatMap(
             cluster ->
                 cluster.clusterStatus().conditionList().stream()
+                    // The user consents to changes of the spec, not to drains.
+                    .filter(condition -> !condition.reason().equals("EvictionWouldLoseData"))
                     .flatMap(condition -> COMMAND.matcher(condition.message()).results())
                     .map(match -> match.group(1))
                     .limit(1)

@@ -6,12 +6,10 @@ import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
-import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Refill restarts of a cluster on PVCs, under faults and with clients that write, delete and
@@ -22,18 +20,16 @@ import java.util.Optional;
  * operator has recorded the first refill.
  */
 final class DeletesWorkload {
-  private static final Duration CREATION = Duration.ofMinutes(20);
 
   /** About how long the refill of one pod takes. */
   private static final Duration REFILL_TIME = Duration.ofSeconds(45);
 
-  private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(6);
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
   private final FaultScheduler scheduler;
-  private final OracleSet oracles;
+
   private final RandomStream random;
   private final boolean concurrent;
   private final boolean onePod;
@@ -50,68 +46,45 @@ final class DeletesWorkload {
     HIBERNATE
   }
 
-  private DeletesWorkload(SimulationEnvironment env, OracleSet oracles) {
+  private DeletesWorkload(SimulationEnvironment env) {
     this.env = env;
     this.engine = env.engine();
     this.scheduler = env.faultScheduler();
-    this.oracles = oracles;
+
     this.random = engine.seed().stream("refills");
     this.concurrent = scheduler.flag("pod faults", "concurrent", random.happens(0.6));
     this.onePod = scheduler.flag("restarts", "one pod", random.happens(0.7));
     this.length = REFILL_TIME.multipliedBy(onePod ? 1 : 2);
   }
 
-  /** Returns the durability oracle if it applies to this run. */
-  static Optional<DurabilityOracle> run(SimulationEnvironment env, OracleSet oracles) {
-    return new DeletesWorkload(env, oracles).run();
+  static void run(SimulationEnvironment env, HistoryLoad load) {
+    new DeletesWorkload(env).run(load);
   }
 
-  private Optional<DurabilityOracle> run() {
-    ClientLoad load = new ClientLoad(env);
-    Optional<DurabilityOracle> writes = Optional.empty();
-    if (concurrent) {
-      oracles.checkLastReplicaOnly(env, load.client());
-    } else {
-      writes = Optional.of(oracles.checkDurability(env, load.client()));
-    }
-    oracles.checkStorage(env, load.client());
-    DeleteLoad deletes = new DeleteLoad(env, oracles.checkDeletes(env));
+  private void run(HistoryLoad load) {
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
-    Change restart = create();
-
-    load.begin();
-    deletes.begin();
-
-    apply(restart);
-    engine.runUntil(this::isRestarting, CREATION);
+    apply(create(load));
+    engine.runUntil(this::isRestarting, MAX_RECOVERY_TIME);
     scheduler.plan("restarts", random.happens(0.15) ? 1 : 0, this::drawn, this::execute);
     specChanges.plan(!concurrent && random.happens(0.3) ? 1 : 0, length);
+    TopologyChanges topology =
+        new TopologyChanges(env).plan(length, TopologyChanges.Change.values());
     runWithFaults(specChanges);
-    return writes;
+    topology.finish();
   }
 
   /** Creates the cluster, and returns a change that refills its pods. */
-  private Change create() {
+  private Change create(HistoryLoad load) {
+    RandomCluster cluster = new RandomCluster(env).choose();
     boolean keep = scheduler.flag("cluster", "keep", random.happens(0.25));
     env.user()
         .spec()
         .pvcs(true)
         .refill(!keep)
-        .preflight(scheduler.flag("cluster", "preflight", random.happens(0.2)))
-        .size(scheduler.number("cluster", "size", random.happens(0.35) ? 3 : 2, 2))
-        .racks(scheduler.number("cluster", "racks", random.happens(0.2) ? 2 : 0, 0))
-        .podManagement(
-            scheduler.flag("cluster", "ordered", random.happens(0.3))
-                ? "OrderedReady"
-                : "Parallel");
+        .preflight(scheduler.flag("cluster", "preflight", random.happens(0.2)));
     env.kubernetes().setPodBehavior(new DurabilityWorkload.BadImageCrashes());
-    // Most reconciles during a restart are polls, so a longer interval makes a run much cheaper.
-    if (scheduler.flag("operator", "slow polls", random.happens(0.9))) {
-      env.operator().setPollInterval(SLOW_POLL_INTERVAL);
-    }
-    env.operator().start();
-    env.user().applySpec();
-    engine.runUntil(() -> env.user().isInPhase(ClusterPhase.COMPLETED), CREATION);
+
+    cluster.create(load);
     if (onePod) {
       return Change.REFILL_ONE_POD;
     }
@@ -187,7 +160,7 @@ final class DeletesWorkload {
       case CHANGE_LABELS -> spec.label("restart", "r" + turns);
       case REFILL_OPERATION -> spec.refillOperation("refill-" + turns);
       case REFILL_ONE_POD -> spec.refillOperation("refill-" + turns, anyPod());
-      case GROW -> spec.size(spec.size() + 1);
+      case GROW -> spec.size(Math.min(ClusterSpec.MAX_SIZE, spec.size() + 1));
       case SHRINK -> spec.size(Math.max(2, spec.size() - 1));
       case HIBERNATE -> spec.hibernated(true);
     }

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler;
@@ -9,22 +8,20 @@ import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Random spec changes and single-node failures under continuous writes, with at least two replicas.
- * No acknowledged write may be lost.
+ * Random spec changes and single-node failures over a long time, so that few losses have an
+ * exemption.
  */
 final class DurabilityWorkload {
-  private static final Duration CREATION = Duration.ofMinutes(20);
+
   private static final Duration LENGTH = Duration.ofMinutes(20);
   private static final Duration DRAIN_TIME = Duration.ofMinutes(5);
   private static final int MAX_CHANGES = 6;
   private static final int MAX_POD_FAULTS = 4;
-  private static final int MAX_PODS = 4;
 
   /**
    * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
@@ -50,15 +47,15 @@ final class DurabilityWorkload {
     this.env = env;
     this.engine = env.engine();
     this.scheduler = env.faultScheduler();
-    this.random = engine.seed().stream("promise");
+    this.random = engine.seed().stream("durability");
   }
 
-  static void run(SimulationEnvironment env, ClientLoad load) {
+  static void run(SimulationEnvironment env, HistoryLoad load) {
     new DurabilityWorkload(env).run(load);
   }
 
-  private void run(ClientLoad load) {
-    chooseSpec();
+  private void run(HistoryLoad load) {
+    RandomCluster cluster = new RandomCluster(env).choose();
     NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
@@ -67,11 +64,8 @@ final class DurabilityWorkload {
     faults.stop();
     env.kubernetes().api().add(faults);
     env.kubernetes().setPodBehavior(new BadImageCrashes());
-    env.operator().start();
-    env.user().applySpec();
-    engine.runUntil(this::isCompleted, CREATION);
-    load.begin();
-    boolean fills = fillNamespaces();
+    cluster.create(load);
+    fillNamespaces();
     enableFaults(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
     environmentFaults.begin(HARMLESS);
@@ -79,6 +73,8 @@ final class DurabilityWorkload {
     podFaults.plan(random.nextInt(MAX_POD_FAULTS + 1), LENGTH);
     RuntimeErrors errors = new RuntimeErrors(env);
     errors.plan(LENGTH);
+    TopologyChanges topology =
+        new TopologyChanges(env).plan(LENGTH, TopologyChanges.Change.values());
     engine.run(scheduler.time("workload", "length", LENGTH, LENGTH));
     faultsEnabled = false;
     podFaults.end();
@@ -90,11 +86,7 @@ final class DurabilityWorkload {
     env.operator().start();
     engine.runUntil(
         () -> podFaults.haveTakenEffect() && environmentFaults.haveTakenEffect(), LENGTH);
-    if (fills) {
-      // The records that clients keep adding would otherwise change the status while it must be
-      // idle.
-      env.aerospike().mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
-    }
+    topology.finish();
     drainNodes();
   }
 
@@ -112,21 +104,6 @@ final class DurabilityWorkload {
     }
   }
 
-  private void chooseSpec() {
-    env.user()
-        .spec()
-        .size(scheduler.number("cluster", "size", 2 + random.nextInt(MAX_PODS - 1), 2))
-        .racks(
-            scheduler.number(
-                "cluster", "racks", random.happens(0.5) ? 0 : 1 + random.nextInt(3), 0))
-        .pvcs(scheduler.flag("cluster", "pvcs", random.happens(0.4)))
-        .dynamicConfig(scheduler.flag("cluster", "dynamic config", random.happens(0.5)))
-        .podManagement(
-            scheduler.flag("cluster", "ordered", random.happens(0.3))
-                ? "OrderedReady"
-                : "Parallel");
-  }
-
   private void enableFaults(SwarmFaults faults) {
     faultsEnabled = true;
     boolean faulty = random.happens(0.3);
@@ -136,10 +113,6 @@ final class DurabilityWorkload {
     WatchLag.applyRandom(env, random, Duration.ofSeconds(3));
     double rate = random.happens(0.3) ? random.logUniform(0.01, 0.2) : 0;
     env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
-  }
-
-  private boolean isCompleted() {
-    return env.user().isInPhase(ClusterPhase.COMPLETED);
   }
 
   record BadImageCrashes() implements PodBehavior {
@@ -157,12 +130,13 @@ final class DurabilityWorkload {
   }
 
   /** Sometimes lowers the limit until the namespaces are in stop-writes, and raises it later. */
-  private boolean fillNamespaces() {
+  private void fillNamespaces() {
     RandomStream capacity = engine.seed().stream("capacity");
-    if (!scheduler.flag("cluster", "fills up", capacity.happens(0.15))) {
-      return false;
+    if (!scheduler.flag("cluster", "fills up", capacity.happens(0.15))
+        || env.user().spec().hasStorageOverrides()) {
+      return;
     }
-    env.aerospike().mesh().setRecordBytes(2L << 20);
+    env.aerospike().mesh().setRecordBytes(1L << 20);
     env.user().spec().storageEngine(JsonObject.build().put("stop-writes-used-pct", 2).build());
     env.user().applySpec();
     engine.after(
@@ -172,6 +146,5 @@ final class DurabilityWorkload {
           env.user().spec().storageEngine(JsonObject.EMPTY);
           env.user().applySpec();
         });
-    return true;
   }
 }

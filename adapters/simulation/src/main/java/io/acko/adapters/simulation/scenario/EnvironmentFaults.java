@@ -146,7 +146,7 @@ final class EnvironmentFaults {
             Seed own = new Seed(random.next());
             if (exposure.fires(true, () -> true)) {
               engine.addTrace("fault", family.name(), "");
-              inject(family, own.stream("strike"));
+              inject(family, own.stream("occurrence"));
             }
             recur(family, exposure, random, longest);
           }

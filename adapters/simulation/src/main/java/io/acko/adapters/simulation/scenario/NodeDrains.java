@@ -13,6 +13,7 @@ import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Evicts pods as fast as the PDB allows while the operator does not apply the spec. */
@@ -44,6 +45,7 @@ final class NodeDrains {
    */
   int run(Mode mode, int count, Duration timeout) {
     env.engine().addTrace("drains", "mode", mode.name());
+    env.user().allowDataLoss(List.of());
     enter(mode);
     env.engine().run(LEAD_TIME);
     Instant deadline = env.engine().now().plus(timeout);

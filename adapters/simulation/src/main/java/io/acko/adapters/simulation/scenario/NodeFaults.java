@@ -5,10 +5,12 @@ import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -44,10 +46,14 @@ final class NodeFaults {
     env.kubernetes().failNodeOf(pod.key());
   }
 
-  void drain(StoredObject pod) {
-    var _ =
-        new EvictionApi(env.kubernetes().store())
-            .evict(StoreWriter.USER, pod.key(), WriteCondition.ANY);
+  /** Returns whether the pod is evicted or gone. Without a PDB, an eviction is a plain deletion. */
+  boolean drain(StoredObject pod) {
+    ObjectStore store = env.kubernetes().store();
+    boolean hasPdb = !store.list(ObjectKind.POD_DISRUPTION_BUDGET.kind()).isEmpty();
+    return store.get(pod.key()).isEmpty()
+        || new EvictionApi(store)
+                .evict(hasPdb ? StoreWriter.DRAIN : StoreWriter.USER, pod.key(), WriteCondition.ANY)
+            instanceof WriteResponse.Accepted;
   }
 
   /** Isolates the server from its peers. The operator and clients can still reach it. */

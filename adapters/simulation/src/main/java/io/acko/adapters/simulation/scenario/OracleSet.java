@@ -14,7 +14,9 @@ import io.acko.adapters.simulation.oracle.DelayedWriteDetector;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.oracle.EventDedupOracle;
 import io.acko.adapters.simulation.oracle.EvictionOracle;
+import io.acko.adapters.simulation.oracle.ExemptionOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
+import io.acko.adapters.simulation.oracle.HistoryOracle;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
 import io.acko.adapters.simulation.oracle.LastReplicaOracle;
 import io.acko.adapters.simulation.oracle.MetadataOracle;
@@ -37,6 +39,7 @@ import io.acko.adapters.simulation.oracle.WipeOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Creates the oracles of a run and registers them as listeners. */
 final class OracleSet {
@@ -46,6 +49,7 @@ final class OracleSet {
   private final OwnershipOracle ownership;
   private final RevertOracle revert;
   private final WriteBudgetOracle writeBudget;
+  private final ExemptionOracle exemptions;
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
@@ -58,6 +62,7 @@ final class OracleSet {
     revert = new RevertOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
     createOracles(env).forEach(oracle -> add(env, oracle));
+    exemptions = add(env, new ExemptionOracle(engine, violations));
   }
 
   private <T extends Oracle> T add(SimulationEnvironment env, T oracle) {
@@ -105,16 +110,30 @@ final class OracleSet {
         .requireDesiredConfig();
   }
 
-  /** Adds the oracles for a client workload. */
+  /** Adds the oracles for a scripted scenario in which no write may be lost, whatever the cause. */
   DurabilityOracle checkDurability(SimulationEnvironment env, SimulatedClient client) {
-    DurabilityOracle writes = new DurabilityOracle(client, violations);
-    checkLastReplica(env, client, false);
-    return writes;
+    checkDisruptions(env, client, history(env, new SimulatedClient(Optional::empty)));
+    return new DurabilityOracle(client, violations);
   }
 
-  /** Adds the oracle for a client workload in which faults alone may lose records. */
-  void checkLastReplicaOnly(SimulationEnvironment env, SimulatedClient client) {
-    checkLastReplica(env, client, true);
+  /** Adds the oracles for a run in which faults alone can lose writes. */
+  HistoryOracle checkHistory(SimulationEnvironment env, SimulatedClient client) {
+    HistoryOracle history = history(env, client);
+    checkDisruptions(env, client, history);
+    checkWipes(env, client, history);
+    return history;
+  }
+
+  private HistoryOracle history(SimulationEnvironment env, SimulatedClient client) {
+    return add(
+        env,
+        new HistoryOracle(
+            env.engine(),
+            env.kubernetes().store(),
+            env.aerospike(),
+            client,
+            exemptions,
+            violations));
   }
 
   /** Adds the oracle for a client that deletes records. */
@@ -126,27 +145,49 @@ final class OracleSet {
             env.kubernetes().store(),
             env.aerospike(),
             env.operator().clock(),
+            exemptions,
             violations));
   }
 
   /** Adds the oracles for what a restart or a hibernation does to the storage. */
   void checkStorage(SimulationEnvironment env, SimulatedClient client) {
-    ObjectStore store = env.kubernetes().store();
-    add(env, new WipeOracle(store, env.aerospike().mesh(), client, violations));
-    add(env, new MetadataOracle(store, env.aerospike(), violations));
+    checkWipes(env, client, history(env, new SimulatedClient(Optional::empty)));
+    checkMetadata(env);
   }
 
-  private void checkLastReplica(
-      SimulationEnvironment env, SimulatedClient client, boolean concurrentFailures) {
+  /** Adds the oracle for index definitions and UDFs, for runs in which no volume is deleted. */
+  void checkMetadata(SimulationEnvironment env) {
+    add(env, new MetadataOracle(env.kubernetes().store(), env.aerospike(), violations));
+  }
+
+  private void checkWipes(
+      SimulationEnvironment env, SimulatedClient client, HistoryOracle history) {
+    add(
+        env,
+        new WipeOracle(
+            env.kubernetes().store(),
+            env.aerospike().mesh(),
+            client,
+            history,
+            exemptions,
+            violations));
+  }
+
+  private void checkDisruptions(
+      SimulationEnvironment env, SimulatedClient client, HistoryOracle history) {
     ObjectStore store = env.kubernetes().store();
     LastReplicaOracle replicas =
-        new LastReplicaOracle(store, env.aerospike(), client, violations, concurrentFailures);
+        new LastReplicaOracle(store, env.aerospike(), client, violations, history, exemptions);
     store.listen(replicas);
     DataAtRiskOracle dataAtRisk = new DataAtRiskOracle(store, env.aerospike(), client, violations);
     store.listen(dataAtRisk);
     env.operator().addListener(dataAtRisk);
     all.add(dataAtRisk);
     store.listen(new EvictionOracle(replicas, violations));
+  }
+
+  ExemptionOracle exemptions() {
+    return exemptions;
   }
 
   OracleViolations violations() {

@@ -55,7 +55,7 @@ final class PodFaults {
     this.env = env;
     this.engine = env.engine();
     this.health = new TrueClusterHealth(env);
-    this.random = engine.seed().stream("mishaps");
+    this.random = engine.seed().stream("pod-faults");
     this.hosts = engine.seed().stream("host-outages");
     this.reconcileRun = new ReconcileInProgress(env.operator());
     env.aerospike().mute(pod -> silent.contains(pod.uid().text()));

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,9 +14,8 @@ final class RandomSpecChanges {
   /** An image that crashes at startup. */
   static final String BAD_IMAGE = "aerospike:ce-8.1.2.bad";
 
-  private static final int MAX_PODS = 6;
   private static final int MIN_PODS = 2;
-  private static final int MOST_RACKS = 3;
+  private static final int MAX_RACKS = 3;
   private static final List<String> ONE = List.of("test");
   private static final List<String> TWO = List.of("test", "more");
   private static final List<List<String>> LOG_LEVELS =
@@ -58,7 +58,7 @@ final class RandomSpecChanges {
   RandomSpecChanges(SimulationEnvironment env) {
     this.env = env;
     this.engine = env.engine();
-    this.random = engine.seed().stream("wishes");
+    this.random = engine.seed().stream("spec-changes");
     env.user().spec().image(image);
   }
 
@@ -83,10 +83,11 @@ final class RandomSpecChanges {
     turns++;
     SpecBuilder specBuilder = env.user().spec();
     switch (change) {
-      case GROW -> specBuilder.size(Math.min(MAX_PODS, specBuilder.size() + more(scheduled)));
+      case GROW ->
+          specBuilder.size(Math.min(ClusterSpec.MAX_SIZE, specBuilder.size() + more(scheduled)));
       case SHRINK -> specBuilder.size(Math.max(MIN_PODS, specBuilder.size() - 1));
       case SCALE_TO_MINIMUM -> specBuilder.size(MIN_PODS);
-      case MORE_RACKS -> specBuilder.racks(Math.min(MOST_RACKS, specBuilder.racks() + 1));
+      case MORE_RACKS -> specBuilder.racks(Math.min(MAX_RACKS, specBuilder.racks() + 1));
       case FEWER_RACKS -> specBuilder.racks(Math.max(0, specBuilder.racks() - 1));
       case TOGGLE_RACKS -> specBuilder.racks(specBuilder.racks() == 0 ? 2 : 0);
       case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);

@@ -55,11 +55,11 @@ final class RevertWorkload {
     this.spec = env.user().spec();
   }
 
-  static void run(SimulationEnvironment env, ClientLoad load) {
+  static void run(SimulationEnvironment env, HistoryLoad load) {
     new RevertWorkload(env).run(load);
   }
 
-  private void run(ClientLoad load) {
+  private void run(HistoryLoad load) {
     chooseSpec();
     int room = size + scheduler.number("nodes", "spare", random.happens(0.3) ? 1 : 0, 0);
     List<String> nodes = env.kubernetes().nodes();
@@ -80,24 +80,19 @@ final class RevertWorkload {
     }
     load.begin();
     scheduler.plan("edits", 1 + random.nextInt(MAX_EDITS), this::drawn, this::execute);
+    TopologyChanges drains = new TopologyChanges(env).plan(EDITING, TopologyChanges.Change.DRAIN);
     engine.run(EDITING);
+    drains.finish();
     engine.runUntil(() -> awaitedReverts == 0, LONGEST_EDIT);
     new StatusFollower(env).start();
   }
 
   private void chooseSpec() {
-    size = scheduler.number("cluster", "size", 2 + random.nextInt(3), 3);
-    racks = scheduler.number("cluster", "racks", random.nextInt(Math.min(size, 3)), 0);
-    pvcs = scheduler.flag("cluster", "pvcs", random.happens(0.5));
-    spec.size(size)
-        .racks(racks)
-        .pvcs(pvcs)
-        .retainPvcs(scheduler.flag("cluster", "retained pvcs", random.happens(0.5)))
-        .preflight(!scheduler.flag("cluster", "no preflight", random.happens(0.5)))
-        .podManagement(
-            scheduler.flag("cluster", "ordered", random.happens(0.3))
-                ? "OrderedReady"
-                : "Parallel");
+    new RandomCluster(env).choose();
+    size = spec.size();
+    racks = Math.min(spec.racks(), size - 1);
+    pvcs = spec.hasPvcs();
+    spec.racks(racks).preflight(!scheduler.flag("cluster", "no preflight", random.happens(0.5)));
   }
 
   private PlannedAction drawn() {

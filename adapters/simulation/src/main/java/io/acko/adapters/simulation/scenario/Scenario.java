@@ -176,11 +176,11 @@ public record Scenario(
     SWARM,
     /** A one-minute version of {@link #SWARM}. */
     SHORT,
-    /** {@link #SWARM} with client writes. */
+    /** {@link #SWARM} in which one of three seeds has slow migrations. */
     CHAOS,
     /** Random valid and invalid spec changes that bypass the webhook. */
     SPEC_FUZZ,
-    /** Random spec changes with client writes and one node failure at a time. */
+    /** Many spec changes, and few failures of Aerospike nodes. */
     DURABILITY,
     /** Edits that cannot complete on the available Kubernetes nodes and are reverted. */
     REVERTS,

@@ -31,6 +31,8 @@ public final class SimulatedUser {
   private final ClusterKey key;
   private final SpecBuilder specBuilder;
   private final DataLossApprovals approvals;
+  private boolean acceptsLossOfOnlyReplica;
+  private boolean hadOneReplica;
 
   public SimulatedUser(
       SimulationEngine engine, ObjectStore store, ClusterKey key, SpecBuilder specBuilder) {
@@ -67,6 +69,15 @@ public final class SimulatedUser {
     } else {
       edit(whole -> whole.with("spec", specBuilder.build()));
     }
+    hadOneReplica |= specBuilder.hasOneReplica();
+    if (acceptsLossOfOnlyReplica && hadOneReplica) {
+      approvals.allowEveryChange(List.of("test", "more"));
+    }
+  }
+
+  /** Once a spec has had one replica, accepts data loss whenever a change waits for that. */
+  void acceptLossOfOnlyReplica() {
+    acceptsLossOfOnlyReplica = true;
   }
 
   /** Accepts data loss in these namespaces for the current change only. */

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
@@ -38,7 +39,6 @@ public final class Simulation implements OperatorListener {
   private long reconciles;
   private boolean backingOff;
   private List<String> endState = List.of();
-  private List<String> lost = List.of();
 
   private Simulation(Scenario scenario, int traceKept) {
     this.scenario = scenario;
@@ -84,20 +84,24 @@ public final class Simulation implements OperatorListener {
   }
 
   private SimulationResult runScenario() {
-    Optional<DurabilityOracle> writes = runWorkload();
+    HistoryLoad load = new HistoryLoad(env, oracles);
+    DurabilityOracle writes = new DurabilityOracle(load.client(), oracles.violations());
+    load.beginWhenReady();
+    runWorkload(load);
+    StatusFollower user = new StatusFollower(env);
+    user.deleteStalePvcs();
+    user.decideScaleDowns(load::hasLostWrites);
     stopFaults();
     env.engine().run(RECONCILE_TIME);
     oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
     settle();
     requireQuiet();
-    writes.ifPresent(DurabilityOracle::requireAll);
-    lost = env.loads().stream().flatMap(load -> load.lost().stream()).toList();
+    writes.requireAll();
     oracles.requireRuntimeConfig(env);
     oracles.ended();
     endState = EndState.of(env.kubernetes().store());
     if (!isBrief()) {
-      new ChangeAndRevert(env, oracles)
-          .runOccasionally(() -> writes.ifPresent(DurabilityOracle::requireAll));
+      new ChangeAndRevert(env, oracles).runOccasionally(writes::requireAll);
     }
     env.user().deleteCluster();
     env.engine().run(DELETION_TIME);
@@ -105,30 +109,19 @@ public final class Simulation implements OperatorListener {
     return outcome();
   }
 
-  /** Runs the profile's workload. Returns the durability oracle if one applies. */
-  private Optional<DurabilityOracle> runWorkload() {
-    Optional<DurabilityOracle> writes = Optional.empty();
+  private void runWorkload(HistoryLoad load) {
     switch (scenario.profile()) {
       case BASIC -> BasicWorkload.run(env);
-      case SWARM -> SwarmWorkload.run(env, scenario);
-      case SHORT -> SwarmWorkload.runShort(env, scenario);
-      case CHAOS -> {
-        ClientLoad load = new ClientLoad(env);
-        oracles.checkLastReplicaOnly(env, load.client());
-        load.begin();
-        SwarmWorkload.run(env, scenario);
-      }
+      case SWARM, CHAOS -> SwarmWorkload.run(env, scenario, load);
+      case SHORT -> SwarmWorkload.runShort(env, scenario, load);
       case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
-      case REVERTS -> {
-        ClientLoad load = new ClientLoad(env);
-        writes = Optional.of(oracles.checkDurability(env, load.client()));
-        RevertWorkload.run(env, load);
+      case REVERTS -> RevertWorkload.run(env, load);
+      case DELETES -> {
+        oracles.checkMetadata(env);
+        DeletesWorkload.run(env, load);
       }
-      case DELETES -> writes = DeletesWorkload.run(env, oracles);
       case DURABILITY -> {
-        ClientLoad load = new ClientLoad(env);
-        writes = Optional.of(oracles.checkDurability(env, load.client()));
-        oracles.checkStorage(env, load.client());
+        oracles.checkMetadata(env);
         DurabilityWorkload.run(env, load);
       }
       case ROLL,
@@ -143,13 +136,10 @@ public final class Simulation implements OperatorListener {
           INVALID_SPEC_REVERTED,
           PAUSED_CHANGE,
           HIBERNATION -> {
-        ClientLoad load = new ClientLoad(env);
-        writes = Optional.of(oracles.checkDurability(env, load.client()));
-        oracles.checkStorage(env, load.client());
+        oracles.checkMetadata(env);
         SingleChangeWorkload.run(env, load, scenario.profile());
       }
     }
-    return writes;
   }
 
   private boolean isBrief() {
@@ -175,6 +165,10 @@ public final class Simulation implements OperatorListener {
 
   /** Stops all faults and applies a valid spec. */
   private void stopFaults() {
+    // A full namespace would block changes, and its usage would change the status of an idle
+    // cluster.
+    env.aerospike().mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
+
     env.writeRejections().stop();
     env.operator().lease().setHeld(true);
     SimulatedUser user = env.user();
@@ -206,7 +200,7 @@ public final class Simulation implements OperatorListener {
         endState,
         coverage.counts(env),
         oracles.writeBudget().counts(),
-        lost,
+        oracles.exemptions().counts(),
         engine.trace().latest());
   }
 }

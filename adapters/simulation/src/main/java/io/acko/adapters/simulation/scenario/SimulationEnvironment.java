@@ -40,6 +40,7 @@ public final class SimulationEnvironment {
     aerospike = new SimulatedAerospike(engine, kubernetes.store(), servers);
     kubernetes.setStartupCheck(aerospike::startupFailure);
     kubernetes.setInfoAccess(aerospike::infoAt);
+    kubernetes.setReachabilityCheck(aerospike::reachesCluster);
     kubernetes.setJoinCheck(aerospike::passesReadinessProbe);
     operator = new SimulatedOperator(engine, kubernetes, aerospike);
     user = new SimulatedUser(engine, kubernetes.store(), cluster, new SpecBuilder());

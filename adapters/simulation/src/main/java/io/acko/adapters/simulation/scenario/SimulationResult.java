@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.engine.Trace;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.engine.decision.FiredChoice;
+import io.acko.adapters.simulation.oracle.Exemption;
 import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
  * @param endState the end state, one line per object
  * @param coverage how often each situation of interest occurred
  * @param writeCounts how often the operator created and deleted each object
- * @param lost acknowledged keys that were missing at the end, whatever the cause
+ * @param exemptions how often an oracle excused a departure from a guarantee
  */
 public record SimulationResult(
     long seed,
@@ -33,10 +34,10 @@ public record SimulationResult(
     List<String> endState,
     SortedMap<String, Integer> coverage,
     SortedMap<String, Integer> writeCounts,
-    List<String> lost,
+    SortedMap<Exemption, Integer> exemptions,
     List<Trace.Entry> traceTail) {
   public SimulationResult {
-    lost = List.copyOf(lost);
+    exemptions = Collections.unmodifiableSortedMap(new TreeMap<>(exemptions));
     endState = List.copyOf(endState);
     violations = List.copyOf(violations);
     firedChoices = List.copyOf(firedChoices);

@@ -18,7 +18,7 @@ final class SingleChangeWorkload {
 
   private SingleChangeWorkload() {}
 
-  static void run(SimulationEnvironment env, ClientLoad load, Profile change) {
+  static void run(SimulationEnvironment env, HistoryLoad load, Profile change) {
     SpecBuilder specBuilder = env.user().spec();
     begin(specBuilder, change);
     env.operator().start();

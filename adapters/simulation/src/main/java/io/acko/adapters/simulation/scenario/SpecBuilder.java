@@ -37,6 +37,8 @@ public final class SpecBuilder {
   private int rackInEmptyZone;
   private int maxIgnorablePods;
   private boolean refill;
+  private boolean expiration;
+  private boolean byGeneration;
   private boolean preflight = true;
   private boolean dynamicConfig;
   private String podManagement = "Parallel";
@@ -188,7 +190,32 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Sets whether {@code onPlannedRestart} is {@code Refill}. */
+  /** Sets whether the namespaces have an {@code nsup-period}, without which a TTL is forbidden. */
+  SpecBuilder expiration(boolean on) {
+    expiration = on;
+    return this;
+  }
+
+  /** Resolves conflicts as a cluster from ACKO does. */
+  SpecBuilder conflictsByGeneration() {
+    byGeneration = true;
+    return this;
+  }
+
+  /** Returns whether each record has only one replica. */
+  boolean hasOneReplica() {
+    return Math.min(size, replicationFactor) == 1;
+  }
+
+  boolean hasStorageOverrides() {
+    return !storageEngine.isEmpty();
+  }
+
+  boolean hasPvcs() {
+    return pvcs;
+  }
+
+  /** Sets whether {@code onPlannedRestart} is {@code Refill} while there are several replicas. */
   public SpecBuilder refill(boolean on) {
     refill = on;
     return this;
@@ -306,7 +333,7 @@ public final class SpecBuilder {
         .putUnlessEmpty("storage", pvcs ? storage() : JsonObject.EMPTY)
         .putUnlessEmpty("circuitBreaker", breaker)
         .putUnlessEmpty("aerospikeAccessControl", access)
-        .putUnlessEmpty("operations", operations)
+        .putUnlessEmpty("operations", validOperations())
         .put("enableDynamicConfigUpdate", dynamicConfig)
         .put(
             "rollingUpdateBatchSize",
@@ -317,10 +344,20 @@ public final class SpecBuilder {
             JsonObject.build()
                 .put("hibernated", Optional.of(JsonValue.of(true)).filter(_ -> hibernated))
                 .putText("replaceLostPodsAfter", replaceLostPodsAfter)
-                .putText("onPlannedRestart", Optional.of("Refill").filter(_ -> refill))
+                .putText(
+                    "onPlannedRestart",
+                    Optional.of("Refill").filter(_ -> refill && !hasOneReplica()))
                 .put("preflight", Optional.of(JsonValue.of(false)).filter(_ -> !preflight))
                 .build())
         .build();
+  }
+
+  /** Validation rejects a refill of the only replica. */
+  private JsonArray validOperations() {
+    return JsonArray.of(
+        operations.maps().stream()
+            .filter(operation -> !(operation.isTrue("refill") && hasOneReplica()))
+            .toList());
   }
 
   private JsonObject rackConfig() {
@@ -348,6 +385,8 @@ public final class SpecBuilder {
     return JsonObject.build()
         .put("name", name)
         .put("replication-factor", Math.min(size, replicationFactor))
+        .put("nsup-period", Optional.<JsonValue>of(JsonValue.of(10)).filter(_ -> expiration))
+        .putText("conflict-resolution-policy", Optional.of("generation").filter(_ -> byGeneration))
         .put("storage-engine", engine(name).overlaidBy(storageEngine))
         .build();
   }

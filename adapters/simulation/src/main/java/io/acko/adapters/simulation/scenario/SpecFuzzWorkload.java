@@ -13,7 +13,7 @@ import java.time.Duration;
 final class SpecFuzzWorkload {
   private static final Duration BEGINNING = Duration.ofMinutes(3);
   private static final Duration LENGTH = Duration.ofMinutes(10);
-  private static final int MOST_TURNS = 6;
+  private static final int MAX_TURNS = 6;
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
@@ -23,7 +23,7 @@ final class SpecFuzzWorkload {
   private SpecFuzzWorkload(SimulationEnvironment env) {
     this.env = env;
     this.engine = env.engine();
-    this.random = engine.seed().stream("driver-course");
+    this.random = engine.seed().stream("spec-fuzz");
   }
 
   static void run(SimulationEnvironment env) {
@@ -42,13 +42,17 @@ final class SpecFuzzWorkload {
       engine.run(BEGINNING);
     }
     enableFaults(faults);
-    fuzzer.plan(1 + random.nextInt(MOST_TURNS), LENGTH.minusMinutes(1));
+    fuzzer.plan(1 + random.nextInt(MAX_TURNS), LENGTH.minusMinutes(1));
+    TopologyChanges topology =
+        new TopologyChanges(env)
+            .plan(LENGTH, TopologyChanges.Change.DRAIN, TopologyChanges.Change.LOSE_MACHINE);
     engine.run(LENGTH);
     faultsEnabled = false;
     faults.stop();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
     fuzzer.end();
+    topology.finish();
   }
 
   private void enableFaults(SwarmFaults faults) {

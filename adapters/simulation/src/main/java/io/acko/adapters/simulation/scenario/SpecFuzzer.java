@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 /** Makes random edits to a cluster and its template. */
 final class SpecFuzzer implements PodBehavior {
   private static final FieldValues FIELD_VALUES = new FieldValues();
-  private static final int MOST_AT_ONCE = 4;
-  private static final int MOST_IN_A_ROW = 4;
+  private static final int MAX_AT_ONCE = 4;
+  private static final int MAX_IN_A_ROW = 4;
   private static final Duration IN_A_ROW = Duration.ofSeconds(4);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(3);
 
@@ -115,7 +115,7 @@ final class SpecFuzzer implements PodBehavior {
     engine.addTrace("fuzzer", "runs", scheduled.name());
     switch (scheduled) {
       case EDIT -> edit();
-      case EDITS_IN_A_ROW -> inARow(1 + random.nextInt(MOST_IN_A_ROW));
+      case EDITS_IN_A_ROW -> inARow(1 + random.nextInt(MAX_IN_A_ROW));
       case REVERT -> back();
       case INVALID_EDIT -> invalidEdit();
       case TEMPORARY_INVALID_EDIT -> {
@@ -165,7 +165,7 @@ final class SpecFuzzer implements PodBehavior {
   }
 
   private void edit() {
-    int fields = 1 + random.nextInt(MOST_AT_ONCE);
+    int fields = 1 + random.nextInt(MAX_AT_ONCE);
     for (int i = 0; i < fields; i++) {
       FieldVariation one = known.get(random.nextInt(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS

@@ -2,13 +2,16 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +22,7 @@ import java.util.stream.IntStream;
  */
 final class StatusFollower {
   private static final Duration READ_INTERVAL = Duration.ofMinutes(2);
+  private static final Duration PVC_INTERVAL = Duration.ofSeconds(20);
   private static final Pattern STALE_PVC =
       Pattern.compile("PVC (\\S+) holds stale data[^.]*\\. Delete the PVC");
   private static final Pattern IGNORABLE =
@@ -50,6 +54,45 @@ final class StatusFollower {
               previous = text;
               env.engine().after(READ_INTERVAL, this::start);
             });
+  }
+
+  /** Deletes each PVC that the status calls stale, until the run ends. */
+  void deleteStalePvcs() {
+    blocked().stream()
+        .flatMap(blocked -> find(STALE_PVC, blocked.message()).stream())
+        .filter(pvc -> env.user().pods().stream().noneMatch(pod -> pod.pvcNames().contains(pvc)))
+        .forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
+    env.engine().after(PVC_INTERVAL, this::deleteStalePvcs);
+  }
+
+  /**
+   * Takes the two decisions that a scale-down can need: to repeat it after records really were
+   * lost, and to give up a second pod that cannot start, which gets no corrected spec before it is
+   * removed.
+   */
+  void decideScaleDowns(BooleanSupplier lostRecords) {
+    String reason = blocked().map(Condition::reason).orElse("");
+    if (reason.equals("ScaleDownRolledBack") && lostRecords.getAsBoolean()) {
+      for (boolean paused : List.of(true, false)) {
+        env.user()
+            .edit(
+                cluster ->
+                    cluster.with("spec", cluster.map("spec").with("paused", JsonValue.of(paused))));
+      }
+    } else if (reason.equals("UnreadyPodMayHoldData")
+        && reason.equals(previous)
+        && env.user().spec().size() == 1) {
+      follow(blocked().orElseThrow().message());
+    }
+    previous = reason;
+    env.engine().after(READ_INTERVAL, () -> decideScaleDowns(lostRecords));
+  }
+
+  private Optional<Condition> blocked() {
+    return env.user()
+        .cluster()
+        .flatMap(
+            cluster -> cluster.clusterStatus().trueCondition(ConditionType.DISRUPTION_BLOCKED));
   }
 
   /** Prefers the actions that need no further Kubernetes node. */

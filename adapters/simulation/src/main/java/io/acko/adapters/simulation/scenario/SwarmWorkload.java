@@ -14,51 +14,63 @@ import java.util.List;
 /** Random user actions with a random subset of all fault types (swarm testing). */
 final class SwarmWorkload {
   private static final Duration LENGTH = Duration.ofMinutes(5);
-  private static final int MOST_ACTS = 7;
+  private static final int MAX_ACTIONS = 7;
   private static final Duration BRIEF_LENGTH = Duration.ofMinutes(1);
-  private static final int MOST_BRIEF_ACTS = 2;
+  private static final int MAX_SHORT_ACTIONS = 2;
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
   private final FaultScheduler scheduler;
   private final Duration length;
-  private final int mostActs;
+  private final int maxActions;
   private boolean faultsEnabled = true;
 
-  private SwarmWorkload(SimulationEnvironment env, Duration length, int mostActs) {
+  private SwarmWorkload(SimulationEnvironment env, Duration length, int maxActions) {
     this.length = length;
-    this.mostActs = mostActs;
+    this.maxActions = maxActions;
     this.env = env;
     this.engine = env.engine();
     this.scheduler = env.faultScheduler();
   }
 
-  static void run(SimulationEnvironment env, Scenario scenario) {
-    new SwarmWorkload(env, LENGTH, MOST_ACTS).run(scenario);
+  static void run(SimulationEnvironment env, Scenario scenario, HistoryLoad load) {
+    new SwarmWorkload(env, LENGTH, MAX_ACTIONS).run(scenario, load);
   }
 
   /** Runs a shorter version with proportionally more frequent faults. */
-  static void runShort(SimulationEnvironment env, Scenario scenario) {
-    new SwarmWorkload(env, BRIEF_LENGTH, MOST_BRIEF_ACTS).run(scenario);
+  static void runShort(SimulationEnvironment env, Scenario scenario, HistoryLoad load) {
+    new SwarmWorkload(env, BRIEF_LENGTH, MAX_SHORT_ACTIONS).run(scenario, load);
   }
 
-  private void run(Scenario scenario) {
-    RandomStream random = engine.seed().stream("course");
-    chooseSpec(random);
+  private void run(Scenario scenario, HistoryLoad load) {
+    RandomStream random = engine.seed().stream("swarm");
+    RandomCluster cluster = new RandomCluster(env).choose();
+    chooseBreaker(random);
     NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
+    if (scheduler.flag("cluster", "created under faults", random.happens(0.3))) {
+      env.user().spec().enterprise(scheduler.flag("cluster", "enterprise", random.happens(0.3)));
+      engine.after(within(random, "operator", "starts after"), env.operator()::start);
+      engine.after(within(random, "user", "begins after"), env.user()::applySpec);
+    } else {
+      cluster.create(load);
+    }
     SwarmFaults faults = new SwarmFaults(engine.seed(), scheduler);
     env.kubernetes().api().add(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));
-    environmentFaults.begin(List.of(EnvironmentFaults.FaultType.values()));
+    // Where servers fail all the time, an exemption could explain almost any loss.
+    environmentFaults.begin(
+        random.happens(0.5) || scheduler.isReplaying()
+            ? List.of(EnvironmentFaults.FaultType.values())
+            : DurabilityWorkload.HARMLESS);
     injectDelaysAndTimeouts(random);
     if (scenario.crashes().isEmpty()) {
       double rate = random.happens(0.5) ? random.logUniform(0.01, 0.2) : 0;
       env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
     }
-    engine.after(within(random, "operator", "starts after"), env.operator()::start);
-    engine.after(within(random, "user", "begins after"), env.user()::applySpec);
-    new ActionRunner(env).plan(random.nextInt(mostActs + 1), length.multipliedBy(4).dividedBy(5));
+    TopologyChanges topology =
+        new TopologyChanges(env).plan(length, TopologyChanges.Change.values());
+    new ActionRunner(env).plan(random.nextInt(maxActions + 1), length.multipliedBy(4).dividedBy(5));
     RuntimeErrors errors = new RuntimeErrors(env);
     errors.plan(length);
     engine.run(scheduler.time("workload", "length", length, length));
@@ -68,6 +80,7 @@ final class SwarmWorkload {
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
+    topology.finish();
     engine.runUntil(environmentFaults::haveTakenEffect, LENGTH);
   }
 
@@ -76,16 +89,7 @@ final class SwarmWorkload {
         actor, what, random.between(Duration.ZERO, Duration.ofSeconds(5)), Duration.ZERO);
   }
 
-  private void chooseSpec(RandomStream random) {
-    env.user()
-        .spec()
-        .size(scheduler.number("cluster", "size", 1 + random.nextInt(3), 1))
-        .pvcs(scheduler.flag("cluster", "pvcs", random.happens(0.5)))
-        .enterprise(scheduler.flag("cluster", "enterprise", random.happens(0.1)))
-        .podManagement(
-            scheduler.flag("cluster", "ordered", random.happens(0.3))
-                ? "OrderedReady"
-                : "Parallel");
+  private void chooseBreaker(RandomStream random) {
     boolean own = random.happens(0.5);
     int threshold = scheduler.number("breaker", "threshold", own ? 1 + random.nextInt(5) : 0, 0);
     int open = scheduler.number("breaker", "open for minutes", own ? 1 + random.nextInt(4) : 0, 0);
@@ -104,7 +108,7 @@ final class SwarmWorkload {
   private void injectDelaysAndTimeouts(RandomStream random) {
     WatchLag.applyRandom(env, random, Duration.ofMillis(1500));
     double timeoutRate = random.happens(0.3) ? random.nextDouble() : 0;
-    RandomStream mutes = engine.seed().stream("mutes");
+    RandomStream mutes = engine.seed().stream("info-timeouts");
     FaultPoint queries = scheduler.faultPoint("info query");
     env.aerospike().mute(_ -> queries.fires(faultsEnabled, () -> mutes.happens(timeoutRate)));
     double failureRate = random.happens(0.3) ? random.nextDouble() : 0;

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -16,7 +15,7 @@ public record TrueClusterHealth(SimulationEnvironment env) {
     return !pods.isEmpty()
         && pods.size() == desiredPods()
         && pods.stream().allMatch(this::serves)
-        && servers(pods).stream().allMatch(server -> isStable(server, pods.size()))
+        && servers(pods).stream().allMatch(server -> server.isStableMemberOf(pods.size()))
         && servers(pods).stream().map(server -> server.clusterView().key()).distinct().count() == 1;
   }
 
@@ -37,15 +36,5 @@ public record TrueClusterHealth(SimulationEnvironment env) {
         .map(pod -> env.aerospike().server(pod.key()))
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  private static boolean isStable(Server server, int size) {
-    ClusterView standing = server.clusterView();
-    return standing.size() == size
-        && standing.isMember()
-        && standing.hasIntegrity()
-        && standing.migrateAllowed()
-        && server.namespaces().stream()
-            .allMatch(nodeNamespace -> nodeNamespace.counters().remaining() == 0);
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks that random seeds detect each injected bug, and report nothing without one. */
 @Tag("nightly")
 class BugDetectionTest {
-  private static final int MOST_SEEDS = 2_000;
+  private static final int MAX_SEEDS = 2_000;
 
   /** The run that last detected a rarely triggered bug. The search starts there to save time. */
   private static final Map<KnownBug, Integer> FIRST_RUN =
@@ -34,7 +34,7 @@ class BugDetectionTest {
   void isFound(KnownBug fault) {
     Set<String> found = new TreeSet<>();
     int run = FIRST_RUN.getOrDefault(fault, 0) - 1;
-    while (Collections.disjoint(found, fault.oracles()) && ++run < MOST_SEEDS) {
+    while (Collections.disjoint(found, fault.oracles()) && ++run < MAX_SEEDS) {
       found.addAll(oracles(Simulation.run(scenario(run).with(fault.inject()))));
     }
 

@@ -24,6 +24,8 @@ final class HibernationFixture {
 
   HibernationFixture(long seed) {
     env = new SimulationEnvironment(new Seed(seed), 300, MeshSettings.slow());
+    // Only with this policy can a partial cluster lose writes.
+    env.user().spec().conflictsByGeneration();
     oracles = new OracleSet(env);
     load = new ClientLoad(env, "test", 400, Duration.ofMillis(100), "load");
     acknowledged = oracles.checkDurability(env, load.client());

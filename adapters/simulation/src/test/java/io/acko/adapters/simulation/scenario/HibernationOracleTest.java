@@ -55,7 +55,11 @@ class HibernationOracleTest {
     assertThat(env.user().cluster().orElseThrow().clusterStatus().operatorState().hibernation())
         .isPresent();
     var store = env.kubernetes().store();
-    env.user().pods().reversed().stream().skip(1).forEach(pod -> env.aerospike().kill(pod.key()));
+    env.user().pods().reversed().stream()
+        .skip(1)
+        .flatMap(pod -> env.aerospike().server(pod.key()).stream())
+        .forEach(
+            server -> env.aerospike().mesh().stop(server, true, env.engine().now().toEpochMilli()));
     var _ =
         store.edit(
             StoreWriter.OPERATOR,

@@ -41,7 +41,7 @@ final class ManualInterventions {
 
   private ManualInterventions(SimulationEnvironment env) {
     this.env = env;
-    this.random = env.engine().seed().stream("meddler");
+    this.random = env.engine().seed().stream("manual-changes");
     this.health = new TrueClusterHealth(env);
     this.reconcileRun = new ReconcileInProgress(env.operator());
   }

@@ -264,9 +264,10 @@ class RefillScenarioTest {
   @Test
   void reportsTheLossOfTheOnlyOtherVolumeAfterTheWipe() {
     Run run = new Run();
-    run.patch("{\"size\": 2}");
+    run.patch("{\"size\": 2, \"lifecycle\": {\"cacheNamespaces\": [\"test\"]}}");
     run.apply("{}").patch(OPERATION.replace(TARGET, "demo-0-1"));
     assertThat(run.env.engine().runUntil(() -> !run.emptied.isEmpty(), TIMEOUT)).isTrue();
+    run.patch("{\"lifecycle\": {\"cacheNamespaces\": []}}");
     run.env.user().delete(Kinds.PVC, "data-" + PEER);
     run.env.user().delete(Kinds.POD, PEER);
     run.env.engine().run(Duration.ofMinutes(3));

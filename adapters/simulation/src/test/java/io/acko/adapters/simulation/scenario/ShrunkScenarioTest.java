@@ -53,7 +53,7 @@ class ShrunkScenarioTest {
     assertThat(small.choices().size()).isBetween(1, FEW);
     assertThat(small.violation().oracle()).isEqualTo("TransientFailureOracle");
     assertThat(small.exhausted()).isFalse();
-    assertThat(ShrinkReport.of(small)).contains("VIOLATION TransientFailureOracle", "conflict");
+    assertThat(ShrinkReport.of(small)).contains("VIOLATION TransientFailureOracle", "recreate");
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the oracles for deletes, wipes and system metadata detect what they are for. */
 class StorageOraclesTest {
-  /** One refill restart of two pods, without faults. */
+  /** One refill restart of three pods, without faults. */
   private static final Scenario REFILL = Scenario.deletes(1).withChoices(ChoiceScript.NONE);
 
   @Test
@@ -28,7 +28,7 @@ class StorageOraclesTest {
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.coverage())
-        .containsEntry("refills", 2)
+        .containsEntry("refills", 3)
         .doesNotContainKey("cold starts with records");
   }
 
@@ -39,7 +39,7 @@ class StorageOraclesTest {
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.coverage())
-        .containsEntry("refills", 3)
+        .containsEntry("refills", 4)
         .doesNotContainKey("cold starts with records");
   }
 

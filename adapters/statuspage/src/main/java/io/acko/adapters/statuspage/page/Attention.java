@@ -36,6 +36,7 @@ enum Attention {
       Set.of(
           SafetyCheck.CANARY_APPROVED.reason(),
           SafetyCheck.REPLICA_AVAILABLE.reason(),
+          SafetyCheck.BELOW_EVICTION_THRESHOLDS.reason(),
           SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR.reason(),
           SafetyCheck.UNREADY_POD_IGNORABLE.reason(),
           SafetyCheck.ISOLATED_NODE_EMPTY.reason(),

@@ -3,6 +3,7 @@ package io.acko.adapters.crd.model.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Deletion protection, canary restarts, downgrades, hibernation, refills, preflight, lost pods. */
@@ -13,6 +14,10 @@ record LifecycleSpec(
                 + "storage may be downgraded. Without it, such a change of the image is rejected. "
                 + "Keep it until the rolling restart has completed.")
         @Nullable String allowDowngradeTo,
+    @JsonPropertyDescription(
+            "Aerospike namespaces whose records may be lost at any time. No node drain, restart, scale-down "
+                + "or other change waits to protect them, as if acko.io/allow-data-loss always named them.")
+        @Nullable List<String> cacheNamespaces,
     @JsonPropertyDescription(
             "Protect the cluster from deletion. The webhook denies the request; without "
                 + "the webhook, pods and PVCs are kept until this is false. Defaults to false.")

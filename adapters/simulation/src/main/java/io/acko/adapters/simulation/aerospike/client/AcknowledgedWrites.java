@@ -10,31 +10,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Tracks acknowledged writes per key, to detect lost ones.
- *
- * <p>The value of an in-doubt write is also accepted until the next write is acknowledged.
+ * The history of one client, reduced to what each key may hold: the result of its last acknowledged
+ * write or delete, or that of a later operation whose outcome is in doubt.
  */
 public final class AcknowledgedWrites {
   private final Map<String, Account> accounts = new TreeMap<>();
 
-  /** A key's last acknowledged value and the in-doubt values written since. */
-  private record Account(Optional<String> acknowledged, List<String> inDoubt) {
-    static final Account NEW = new Account(Optional.empty(), List.of());
-
-    Account after(String value, Write outcome) {
-      return switch (outcome) {
-        case Write.Acked _ -> new Account(Optional.of(value), List.of());
-        case Write.InDoubt _ -> {
-          List<String> all = new ArrayList<>(inDoubt);
-          all.add(value);
-          yield new Account(acknowledged, List.copyOf(all));
-        }
-        case Write.Rejected _ -> this;
-      };
-    }
-
+  /** The possible values of a key. An empty value stands for a delete. */
+  private record Account(Optional<String> acknowledged, List<Optional<String>> inDoubt) {
     boolean allows(Optional<String> found) {
-      return found.equals(acknowledged) || found.filter(inDoubt::contains).isPresent();
+      return found.equals(acknowledged) || inDoubt.contains(found);
     }
   }
 
@@ -52,15 +37,44 @@ public final class AcknowledgedWrites {
 
   /** Records the outcome of a write. */
   public void wrote(String key, String value, Write outcome) {
-    accounts.merge(
-        key, Account.NEW.after(value, outcome), (known, _) -> known.after(value, outcome));
+    add(key, Optional.of(value), outcome);
   }
 
-  /** Records the outcome of a delete. A record that may have been deleted is no longer audited. */
+  /** Records the outcome of a delete. */
   public void deleted(String key, Write outcome) {
-    if (!(outcome instanceof Write.Rejected)) {
-      accounts.remove(key);
+    add(key, Optional.empty(), outcome);
+  }
+
+  private void add(String key, Optional<String> value, Write outcome) {
+    switch (outcome) {
+      case Write.Acked _ -> accounts.put(key, new Account(value, new ArrayList<>()));
+      case Write.InDoubt _ ->
+          Optional.ofNullable(accounts.get(key)).ifPresent(known -> known.inDoubt().add(value));
+      case Write.Rejected _ -> {}
     }
+  }
+
+  /** Stops checking a key until its next acknowledged operation, as after its TTL has ended. */
+  public void forget(String key) {
+    accounts.remove(key);
+  }
+
+  /** Returns whether the history allows a key to have this value; empty for no record. */
+  boolean allows(String key, Optional<String> value) {
+    Account account = accounts.get(key);
+    return account == null || account.allows(value);
+  }
+
+  /** Returns the keys that exist although their last acknowledged operation was a delete. */
+  public List<String> resurrected(Function<String, Read> reading) {
+    return accounts.entrySet().stream()
+        .filter(account -> account.getValue().acknowledged().isEmpty())
+        .map(Map.Entry::getKey)
+        .filter(
+            key ->
+                reading.apply(key) instanceof Read.Found found
+                    && !allows(key, Optional.of(found.value())))
+        .toList();
   }
 
   /** Returns the number of keys with an acknowledged write. */

@@ -4,10 +4,13 @@ import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResu
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A database client that uses any available node and tracks its acknowledged writes. */
 public final class SimulatedClient {
@@ -21,10 +24,17 @@ public final class SimulatedClient {
 
   /** Writes a record and tracks the outcome. */
   public Write write(String key, String value, long now) {
+    return write(key, value, now, Duration.ZERO);
+  }
+
+  /**
+   * Writes a record with a TTL, or without one if it is zero. Call {@link #forget} before it ends.
+   */
+  public Write write(String key, String value, long now, Duration ttl) {
     Write outcome =
         connection
             .get()
-            .map(path -> path.write(key, value, now))
+            .map(path -> path.write("", key, value, now, ttl))
             .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
     writeLog.wrote(key, value, outcome);
     return outcome;
@@ -39,6 +49,11 @@ public final class SimulatedClient {
             .orElseGet(() -> new Write.Rejected(Write.UNAVAILABLE));
     writeLog.deleted(key, outcome);
     return outcome;
+  }
+
+  /** Stops checking a key until it is written again. */
+  public void forget(String key) {
+    writeLog.forget(key);
   }
 
   public Read read(String key) {
@@ -61,6 +76,23 @@ public final class SimulatedClient {
   /** Checks every acknowledged write with the given reader. */
   public List<AuditResult> audit(Function<String, Read> reading) {
     return writeLog.audit(reading);
+  }
+
+  /**
+   * Returns the keys that must exist, and of which one node has a value that the history allows.
+   */
+  public List<String> currentIn(NodeNamespace data) {
+    return audit(
+            key ->
+                data.record(key)
+                    .<Read>map(record -> new Read.Found(record.value(), record.generation()))
+                    .orElseGet(Read.NotFound::new))
+        .stream()
+        .flatMap(
+            result ->
+                result instanceof AuditResult.Kept(String key) ? Stream.of(key) : Stream.empty())
+        .filter(key -> !writeLog.allows(key, Optional.empty()))
+        .toList();
   }
 
   /** Returns the acknowledged writes that are lost. */

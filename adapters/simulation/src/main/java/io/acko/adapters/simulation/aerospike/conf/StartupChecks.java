@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The checks that server 8.1.2 runs after parsing its configuration, with its error messages. */
 final class StartupChecks {
   private static final int LONGEST_CLUSTER_NAME = 63;
-  private static final int MOST_SEEDS = 8;
+  private static final int MAX_SEEDS = 8;
 
   private final ConfBlock root;
   private final HostEnvironment host;
@@ -77,7 +77,7 @@ final class StartupChecks {
     int seeds =
         heartbeat.values("mesh-seed-address-port").size()
             + heartbeat.values("tls-mesh-seed-address-port").size();
-    require(seeds <= MOST_SEEDS, "can't configure more than 8 mesh-seed-address-port entries");
+    require(seeds <= MAX_SEEDS, "can't configure more than 8 mesh-seed-address-port entries");
     long third = heartbeat.number("interval", 150) * heartbeat.number("timeout", 10) / 3;
     require(
         heartbeat.number("connect-timeout-ms", 500) <= third,

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.aerospike.data;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +41,18 @@ public final class DataPath {
 
   /** Writes a record, creating its set if necessary. */
   public Write write(String set, String key, String value, long now) {
-    return onMaster(set, key, partition -> write(partition, set, key, value, now));
+    return write(set, key, value, now, Duration.ZERO);
   }
 
-  private Write write(Partition partition, String set, String key, String value, long now) {
+  /**
+   * Writes a record that expires; never if {@code ttl} is zero. A TTL needs {@code nsup-period}.
+   */
+  public Write write(String set, String key, String value, long now, Duration ttl) {
+    return onMaster(set, key, partition -> write(partition, set, key, value, now, ttl));
+  }
+
+  private Write write(
+      Partition partition, String set, String key, String value, long now, Duration ttl) {
     NodeNamespace master = partition.working();
     if (master.node().stopsWrites(master.namespace())
         || master.node().stopsWritesForClockSkew(master.namespace())
@@ -52,9 +61,14 @@ public final class DataPath {
     }
     master.workload().served(RequestRates.Kind.WRITE, master.node().tick(now));
     String name = name(set, key);
-    int generation = latest(partition, name).map(StoredRecord::generation).orElse(0) + 1;
-    StoredRecord record = new StoredRecord(set, value, generation, master.node().clock(now));
-    if (master.isTruncated(record)) {
+    Optional<StoredRecord> previous = latest(partition, name);
+    int generation = previous.map(StoredRecord::generation).orElse(0) + 1;
+    // The last-update time of a record never goes back, even on a master with a slow clock.
+    long time = Math.max(master.node().clock(now), previous.map(StoredRecord::at).orElse(0L));
+    long expiresAt = ttl.isZero() ? StoredRecord.NEVER : now + ttl.toMillis();
+    StoredRecord record = new StoredRecord(set, value, generation, time, expiresAt);
+    boolean expires = master.node().setting(master.namespace(), "nsup-period") > 0;
+    if (master.isTruncated(record) || !(ttl.isZero() || expires)) {
       return new Write.Rejected(Write.FORBIDDEN);
     }
     return replicate(partition, generation, copy -> copy.put(name, record));
@@ -162,7 +176,7 @@ public final class DataPath {
     /** The result code for a delete of a missing record. */
     int NOT_FOUND = 2;
 
-    /** The result code for a write that is older than a truncation mark. */
+    /** The result code for a write that is older than a truncation mark, or has a forbidden TTL. */
     int FORBIDDEN = 22;
 
     /** The result code for an unavailable partition. */

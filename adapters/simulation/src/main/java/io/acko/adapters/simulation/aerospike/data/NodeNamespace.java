@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +16,8 @@ public final class NodeNamespace {
   private final RequestRates workload = new RequestRates();
   private @Nullable PartitionTable partitionTable;
   private long deletes;
+  private long expired;
+  private long evicted;
 
   /**
    * The truncation marks that this process has received, by set; the empty name is the namespace.
@@ -66,6 +69,42 @@ public final class NodeNamespace {
   /** Returns the number of client deletes served as acting master since the process started. */
   public long deletes() {
     return deletes;
+  }
+
+  /** Returns the number of local copies that have expired since the process started. */
+  public long expired() {
+    return expired;
+  }
+
+  /** Returns the number of local copies that were evicted since the process started. */
+  public long evicted() {
+    return evicted;
+  }
+
+  /** Removes the records whose TTL has ended at this time, in milliseconds. */
+  public void expire(long now) {
+    expired += removeExpiringBy(now);
+  }
+
+  /** Removes the records whose TTL would end by this time, in milliseconds. */
+  public void evict(long time) {
+    evicted += removeExpiringBy(time);
+  }
+
+  private int removeExpiringBy(long time) {
+    return Arrays.stream(copies)
+        .mapToInt(copy -> copy.removeIf(record -> record.expiresAt() <= time))
+        .sum();
+  }
+
+  /** Returns the expiration times of the records that have a TTL, in ascending order. */
+  public List<Long> expirationTimes() {
+    return Arrays.stream(copies)
+        .flatMap(PartitionReplica::records)
+        .map(StoredRecord::expiresAt)
+        .filter(time -> time != StoredRecord.NEVER)
+        .sorted()
+        .toList();
   }
 
   void countDelete() {

@@ -1,9 +1,12 @@
 package io.acko.adapters.simulation.aerospike.data;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node's version and records of one partition. */
@@ -58,11 +61,21 @@ final class PartitionReplica {
             });
   }
 
-  void removeIf(Predicate<StoredRecord> which) {
-    records.keySet().stream()
-        .filter(key -> get(key).filter(which).isPresent())
-        .toList()
-        .forEach(this::remove);
+  /** Returns the number of removed records. */
+  int removeIf(Predicate<StoredRecord> which) {
+    List<String> keys = new ArrayList<>();
+    records.forEach(
+        (key, record) -> {
+          if (which.test(record)) {
+            keys.add(key);
+          }
+        });
+    keys.forEach(this::remove);
+    return keys.size();
+  }
+
+  Stream<StoredRecord> records() {
+    return records.values().stream();
   }
 
   /** Rebuilds the primary index from everything on the device. */

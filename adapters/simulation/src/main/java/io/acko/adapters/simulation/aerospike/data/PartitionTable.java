@@ -33,6 +33,11 @@ public final class PartitionTable {
     return table;
   }
 
+  /** Returns the nodes that had the namespace at the rebalance. */
+  public List<NodeNamespace> members() {
+    return List.copyOf(members);
+  }
+
   /** Returns the effective replication factor. */
   public int replicas() {
     return replicas;

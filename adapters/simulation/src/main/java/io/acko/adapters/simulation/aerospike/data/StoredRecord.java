@@ -5,8 +5,11 @@ package io.acko.adapters.simulation.aerospike.data;
  *
  * @param set empty if the record has no set
  * @param at the last-update time in milliseconds
+ * @param expiresAt when its TTL ends, in milliseconds; {@link #NEVER} without one
  */
-public record StoredRecord(String set, String value, int generation, long at) {
+public record StoredRecord(String set, String value, int generation, long at, long expiresAt) {
+  /** The expiration time of a record without a TTL. */
+  public static final long NEVER = Long.MAX_VALUE;
 
   /** Returns whether this version wins conflict resolution, by default on generation. */
   public boolean beats(StoredRecord other, boolean latestWins) {

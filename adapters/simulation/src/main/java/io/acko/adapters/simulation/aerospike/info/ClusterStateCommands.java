@@ -26,13 +26,13 @@ final class ClusterStateCommands {
   }
 
   void addTo(Commands commands) {
-    ClusterView standing = server.clusterView();
+    ClusterView clusterView = server.clusterView();
     commands
         .add("cluster-stable", this::stable)
         .add("recluster", _ -> mesh.recluster(server))
         .add("get-sl", _ -> succession())
-        .add("partition-generation", _ -> Integer.toString(standing.partitionGeneration()))
-        .add("rebalance-generation", _ -> Integer.toString(standing.rebalances()))
+        .add("partition-generation", _ -> Integer.toString(clusterView.partitionGeneration()))
+        .add("rebalance-generation", _ -> Integer.toString(clusterView.rebalances()))
         .add("replicas", this::replicas)
         .add("replicas-all", _ -> maps(true))
         .add("replicas-master", _ -> maps(false))
@@ -61,15 +61,15 @@ final class ClusterStateCommands {
 
   /** Returns the cluster key, or the first failed check. */
   private String stable(Command command) {
-    ClusterView standing = server.clusterView();
-    if (!standing.migrateAllowed()) {
+    ClusterView clusterView = server.clusterView();
+    if (!clusterView.migrateAllowed()) {
       return UNSTABLE;
     }
     return command
         .parameter("size")
-        .flatMap(size -> wrongSize(size, standing.size()))
+        .flatMap(size -> wrongSize(size, clusterView.size()))
         .or(() -> unfinished(command))
-        .orElseGet(standing::key);
+        .orElseGet(clusterView::key);
   }
 
   private static Optional<String> wrongSize(String size, int actual) {

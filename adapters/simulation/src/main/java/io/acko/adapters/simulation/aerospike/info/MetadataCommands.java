@@ -18,13 +18,13 @@ final class MetadataCommands {
   }
 
   private String summary() {
-    ClusterView standing = server.clusterView();
+    ClusterView clusterView = server.clusterView();
     return "smd:n_pending_sets=0,n_events=0,n_nodes="
-        + standing.size()
+        + clusterView.size()
         + ",principal="
-        + standing.principal()
+        + clusterView.principal()
         + ",cluster_key="
-        + standing.key()
+        + clusterView.key()
         + ";"
         + module("evict", 0, 0)
         + module("sindex", Module.SINDEX)

@@ -29,6 +29,8 @@ final class NamespaceReport {
           "prole_objects",
           "non_replica_objects",
           "non_expirable_objects",
+          "expired_objects",
+          "evicted_objects",
           "truncate_lut",
           "client_delete_success",
           "index_used_bytes",
@@ -94,15 +96,15 @@ final class NamespaceReport {
   }
 
   private void cluster(Live live, long now) {
-    ClusterView standing = server.clusterView();
+    ClusterView clusterView = server.clusterView();
     live.values()
         .put(
             "clock_skew_stop_writes",
             Boolean.toString(server.stopsWritesForClockSkew(nodeNamespace.namespace())));
     PartitionTable table = nodeNamespace.partitionTable();
-    live.set("ns_cluster_size", standing.namespaceSize(nodeNamespace.namespace()))
+    live.set("ns_cluster_size", clusterView.namespaceSize(nodeNamespace.namespace()))
         .set("effective_replication_factor", table == null ? 0 : table.replicas())
-        .set("unavailable_partitions", standing.isAbandoned() ? REAL_PARTITIONS : 0)
+        .set("unavailable_partitions", clusterView.isAbandoned() ? REAL_PARTITIONS : 0)
         .set("current_time", now / 1_000 - EPOCH)
         .values()
         .put("stop_writes", Boolean.toString(server.stopsWrites(nodeNamespace.namespace())));
@@ -116,6 +118,8 @@ final class NamespaceReport {
         .set("prole_objects", objects.replica())
         .set("non_replica_objects", objects.other())
         .set("non_expirable_objects", objects.all())
+        .set("expired_objects", nodeNamespace.expired())
+        .set("evicted_objects", nodeNamespace.evicted())
         .set("truncate_lut", nodeNamespace.truncationMark(""))
         .set("client_delete_success", nodeNamespace.deletes())
         .set("index_used_bytes", (long) objects.all() * A_RECORD)

@@ -63,17 +63,17 @@ final class StatisticsCommands {
   }
 
   private String statistics() {
-    ClusterView standing = server.clusterView();
+    ClusterView clusterView = server.clusterView();
     Map<String, String> live = new TreeMap<>();
     live.put("failed_best_practices", failsBestPractices);
-    live.put("cluster_size", Integer.toString(standing.size()));
-    live.put("cluster_key", standing.key());
-    live.put("cluster_generation", Integer.toString(standing.clusterGeneration()));
-    live.put("cluster_principal", standing.principal());
-    live.put("paxos_principal", standing.principal());
-    live.put("cluster_integrity", Boolean.toString(standing.hasIntegrity()));
-    live.put("cluster_is_member", Boolean.toString(standing.isMember()));
-    live.put("cluster_duplicate_nodes", duplicates(standing));
+    live.put("cluster_size", Integer.toString(clusterView.size()));
+    live.put("cluster_key", clusterView.key());
+    live.put("cluster_generation", Integer.toString(clusterView.clusterGeneration()));
+    live.put("cluster_principal", clusterView.principal());
+    live.put("paxos_principal", clusterView.principal());
+    live.put("cluster_integrity", Boolean.toString(clusterView.hasIntegrity()));
+    live.put("cluster_is_member", Boolean.toString(clusterView.isMember()));
+    live.put("cluster_duplicate_nodes", duplicates(clusterView));
     live.put("cluster_clock_skew_ms", Long.toString(Math.abs(server.clock(now()) - now())));
     live.put("uptime", Long.toString((now() - server.started()) / MILLIS));
     live.put("objects", Integer.toString(objects()));
@@ -81,16 +81,16 @@ final class StatisticsCommands {
     live.put("client_connections_opened", Long.toString(connections.opened()));
     live.put("client_connections_closed", Long.toString(connections.closed()));
     live.put("info_complete", Long.toString(connections.requests()));
-    live.put("time_since_rebalance", Long.toString(sinceRebalance(standing)));
-    live.put("migrate_allowed", Boolean.toString(standing.migrateAllowed()));
-    live.put("migrate_partitions_remaining", Integer.toString(remaining(standing)));
+    live.put("time_since_rebalance", Long.toString(sinceRebalance(clusterView)));
+    live.put("migrate_allowed", Boolean.toString(clusterView.migrateAllowed()));
+    live.put("migrate_partitions_remaining", Integer.toString(remaining(clusterView)));
     return STATISTICS.with(live);
   }
 
-  private static String duplicates(ClusterView standing) {
-    return standing.duplicates().isEmpty()
+  private static String duplicates(ClusterView clusterView) {
+    return clusterView.duplicates().isEmpty()
         ? "null"
-        : standing.duplicates().stream().map(Object::toString).collect(Collectors.joining(","));
+        : clusterView.duplicates().stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
   private int objects() {
@@ -99,13 +99,13 @@ final class StatisticsCommands {
         .sum();
   }
 
-  private long sinceRebalance(ClusterView standing) {
-    return standing.rebalances() == 0 ? 0 : (now() - standing.rebalancedAt()) / MILLIS;
+  private long sinceRebalance(ClusterView clusterView) {
+    return clusterView.rebalances() == 0 ? 0 : (now() - clusterView.rebalancedAt()) / MILLIS;
   }
 
   /** Reports 0 while migrations are not allowed, even if some are due. */
-  private int remaining(ClusterView standing) {
-    return standing.migrateAllowed()
+  private int remaining(ClusterView clusterView) {
+    return clusterView.migrateAllowed()
         ? server.namespaces().stream()
             .mapToInt(nodeNamespace -> nodeNamespace.counters().remaining())
             .sum()

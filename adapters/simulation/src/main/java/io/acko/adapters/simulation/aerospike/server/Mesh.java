@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.engine.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +58,8 @@ public final class Mesh {
     running.add(server);
     applyRecordBytes(server);
     int records = diskStore.load(server);
-    listeners.forEach(listener -> listener.started(server));
+    notifyListeners(listener -> listener.started(server));
+    server.namespaces().forEach(data -> new NamespaceSupervisor(this, server, data).schedule());
     after(
         settings.timings().opening(random, records),
         () -> {
@@ -77,8 +79,9 @@ public final class Mesh {
     server.end();
     running.remove(server);
     diskStore.store(server, cleanly, now);
+    notifyListeners(listener -> listener.stopped(server));
     if (!cleanly) {
-      listeners.forEach(listener -> listener.failed(server));
+      notifyListeners(listener -> listener.failed(server));
     }
     long lastHeartbeat =
         now - settings.timings().between(random, 0, (int) server.heartbeat("interval"));
@@ -89,13 +92,13 @@ public final class Mesh {
   /** Erases a volume. */
   public void wipe(String volume) {
     List<NodeNamespace> data = diskStore.wipe(volume);
-    listeners.forEach(listener -> listener.erased(volume, data));
+    notifyListeners(listener -> listener.erased(volume, data));
   }
 
   /** Empties one data file or device on a volume. */
   public void empty(String volume, String path) {
     List<NodeNamespace> data = diskStore.empty(volume, path);
-    listeners.forEach(listener -> listener.erased(volume, data));
+    notifyListeners(listener -> listener.erased(volume, data));
   }
 
   /** Runs all events due by {@code now}. */
@@ -176,7 +179,8 @@ public final class Mesh {
       return;
     }
     server.cutOff(true);
-    listeners.forEach(listener -> listener.failed(server));
+    notifyListeners(listener -> listener.isolated(server));
+    notifyListeners(listener -> listener.failed(server));
     server.heartbeatGroup().ifPresent(group -> group.heartbeatsStopped(server, time.now()));
     long alone = time.now() + settings.timings().expiry(server) + server.heartbeat("interval");
     at(
@@ -213,6 +217,15 @@ public final class Mesh {
     }
   }
 
+  /** Returns whether DNS lookups succeed. */
+  public boolean resolvesNames() {
+    return time.now() >= namesUnresolvedUntil;
+  }
+
+  void notifyListeners(Consumer<MeshListener> event) {
+    listeners.forEach(event);
+  }
+
   OrphanState orphans() {
     return orphans;
   }
@@ -241,8 +254,9 @@ public final class Mesh {
     if (!server.isRunning()) {
       return;
     }
-    boolean finds = time.now() >= namesUnresolvedUntil;
+    boolean finds = resolvesNames();
     if (!finds) {
+      notifyListeners(listener -> listener.isolated(server));
       seek(server);
     }
     List<HeartbeatGroup> within = finds ? around(server) : List.of();

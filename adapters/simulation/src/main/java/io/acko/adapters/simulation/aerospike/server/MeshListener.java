@@ -13,4 +13,13 @@ public interface MeshListener {
 
   /** Called with the data that a volume held, after it has been erased. */
   default void erased(String volume, List<NodeNamespace> data) {}
+
+  /** Called when a server has stopped, for any reason. */
+  default void stopped(Server server) {}
+
+  /** Called when a network or DNS fault keeps a server from its peers. */
+  default void isolated(Server server) {}
+
+  /** Called when a server has made its cluster evict records. */
+  default void evicted(Server server) {}
 }

@@ -106,6 +106,18 @@ public final class Server implements MigrationNode {
     return !ended;
   }
 
+  /** Returns whether the server is in a cluster of this size, and has no migration left. */
+  public boolean isStableMemberOf(int size) {
+    return isOpen()
+        && !cutOff
+        && clusterView.size() == size
+        && clusterView.isMember()
+        && clusterView.hasIntegrity()
+        && clusterView.migrateAllowed()
+        && namespaces.stream()
+            .allMatch(data -> data.counters().remaining() + data.counters().signals() == 0);
+  }
+
   /** Returns whether the server is listening. */
   public boolean isOpen() {
     return open && !ended;

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
-import io.acko.adapters.simulation.scenario.CounterfactualRun;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
@@ -36,9 +35,6 @@ public final class FailureReport {
   public static String shrunk(
       SimulationResult failed, Supplier<Scenario> scenario, Shrinker shrinker) {
     return of(failed)
-        + CounterfactualRun.of(failed, scenario.get())
-            .map(second -> "  " + second.text() + "\n")
-            .orElse("")
         + shrinker
             .shrink(scenario)
             .map(small -> ShrinkReport.of(small) + "\n" + new ScenarioSource(small).text())

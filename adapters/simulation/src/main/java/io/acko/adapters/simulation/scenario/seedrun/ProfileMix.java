@@ -4,8 +4,8 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Maps seeds to profiles. Of 20 seeds, 11 are short, 3 are swarm, and basic, durability, chaos,
- * spec-fuzz, reverts and deletes get one each.
+ * Maps seeds to profiles. Of 20 seeds, 12 are short, 3 are swarm, and durability, chaos, spec-fuzz,
+ * reverts and deletes get one each.
  */
 public final class ProfileMix {
   private static final int OF = 20;
@@ -20,7 +20,7 @@ public final class ProfileMix {
   static Profile profile(long seed) {
     int place = Math.floorMod(seed, OF);
     return switch (place) {
-      case 0 -> Profile.BASIC;
+      case 0 -> Profile.SHORT;
       case 1 -> Profile.DURABILITY;
       case 2 -> Profile.CHAOS;
       case 3 -> Profile.SPEC_FUZZ;

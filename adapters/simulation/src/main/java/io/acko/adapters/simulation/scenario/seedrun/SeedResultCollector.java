@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
+import io.acko.adapters.simulation.oracle.Exemption;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.time.Duration;
@@ -17,6 +18,7 @@ final class SeedResultCollector {
   private final TreeMap<Profile, SeedRunSummary.ProfileTotals> shares = new TreeMap<>();
   private final TreeMap<String, Integer> met = new TreeMap<>();
   private final PriorityQueue<SimulationResult> failed = new PriorityQueue<>(BY_SEED.reversed());
+  private final TreeMap<Exemption, Integer> exemptions = new TreeMap<>();
   private long executed;
   private long failures;
 
@@ -27,6 +29,10 @@ final class SeedResultCollector {
         new SeedRunSummary.ProfileTotals(1, outcome.elapsed(), took),
         SeedRunSummary.ProfileTotals::plus);
     outcome.coverage().keySet().forEach(what -> met.merge(what, 1, Integer::sum));
+    outcome
+        .exemptions()
+        .keySet()
+        .forEach(exemption -> exemptions.merge(exemption, 1, Integer::sum));
     if (!outcome.passed()) {
       failures++;
       failed.add(outcome);
@@ -46,6 +52,6 @@ final class SeedResultCollector {
 
   SeedRunSummary summary(Duration took) {
     List<SimulationResult> first = failed.stream().sorted(BY_SEED).toList();
-    return new SeedRunSummary(executed, failures, first, shares, met, took);
+    return new SeedRunSummary(executed, failures, first, shares, met, exemptions, took);
   }
 }

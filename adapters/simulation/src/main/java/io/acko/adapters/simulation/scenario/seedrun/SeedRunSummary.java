@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
+import io.acko.adapters.simulation.oracle.Exemption;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param failures the number of failed runs
  * @param failed the failed runs with the lowest seeds
  * @param coverage the number of runs that exercised each situation
+ * @param exemptions the number of runs that used each exemption
  * @param took the wall-clock time
  */
 public record SeedRunSummary(
@@ -23,14 +25,16 @@ public record SeedRunSummary(
     List<SimulationResult> failed,
     SortedMap<Profile, ProfileTotals> profiles,
     SortedMap<String, Integer> coverage,
+    SortedMap<Exemption, Integer> exemptions,
     Duration took) {
   public SeedRunSummary {
     failed = List.copyOf(failed);
+    exemptions = Collections.unmodifiableSortedMap(new TreeMap<>(exemptions));
     profiles = Collections.unmodifiableSortedMap(new TreeMap<>(profiles));
     coverage = Collections.unmodifiableSortedMap(new TreeMap<>(coverage));
   }
 
-  /** Formats the throughput, in total and per profile. */
+  /** Formats the throughput, in total and per profile, and the exemptions. */
   public String text() {
     Duration virtual =
         profiles.values().stream()
@@ -56,6 +60,10 @@ public record SeedRunSummary(
                     share.seeds(),
                     (double) share.took().toMillis() / share.seeds(),
                     share.virtual().toMillis() / Math.max(1, share.took().toMillis()))));
+    exemptions.forEach(
+        (exemption, runs) ->
+            text.append(
+                String.format(Locale.ROOT, "  exemption %-24s %7d runs%n", exemption, runs)));
     return text.toString();
   }
 

@@ -243,6 +243,7 @@ values:
 
   cluster.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   cluster.spec.k8sNodeBlockList: {to: [[host-a]]}
+  cluster.spec.lifecycle.cacheNamespaces: {to: [[absent]]}
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
   cluster.spec.lifecycle.onPlannedRestart: {to: [Refill], scene: storage}
   cluster.spec.lifecycle.preflight: {to: [false]}

@@ -80,4 +80,25 @@ class AcknowledgedWritesTest {
     assertThat(reading(new Read.Unavailable("no partition map")))
         .containsExactly(new AuditResult.Unknown("key", "no partition map"));
   }
+
+  @Test
+  void deletedKeyMustStayAbsentUntilItIsWrittenAgain() {
+    writeLog.wrote("key", "one", ACKED);
+    writeLog.deleted("key", ACKED);
+    assertThat(writeLog.resurrected(_ -> found("one"))).containsExactly("key");
+    assertThat(writeLog.resurrected(_ -> new Read.NotFound())).isEmpty();
+
+    writeLog.wrote("key", "two", ACKED);
+    assertThat(reading(found("one")))
+        .containsExactly(new AuditResult.Lost("key", "two", Optional.of("one")));
+  }
+
+  @Test
+  void deleteInDoubtAllowsBothOutcomes() {
+    writeLog.wrote("key", "one", ACKED);
+    writeLog.deleted("key", IN_DOUBT);
+
+    assertThat(reading(found("one"))).containsExactly(new AuditResult.Kept("key"));
+    assertThat(reading(new Read.NotFound())).containsExactly(new AuditResult.Kept("key"));
+  }
 }

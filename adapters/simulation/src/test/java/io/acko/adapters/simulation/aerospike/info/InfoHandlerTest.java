@@ -133,12 +133,12 @@ class InfoHandlerTest {
     two.startWith("A1", TestMesh.conf("A1", 2, "memory").replaceAll("mesh-seed.*", ""));
     two.startWith("A2", TestMesh.conf("A2", 2, "memory").replaceAll("mesh-seed.*", ""));
     two.reconcileRun(4_000);
-    assertThat(two.standing("A1").size()).isEqualTo(1);
+    assertThat(two.clusterView("A1").size()).isEqualTo(1);
     InfoHandler handler = new InfoHandler(two.mesh(), two.server("A1"), Connections.NONE);
     assertThat(handler.answer("tip:host=127.0.0.2;port=3002", two.now())).isEqualTo("ok");
     two.reconcileRun(7_000);
-    assertThat(two.standing("A1").size()).isEqualTo(2);
-    assertThat(two.standing("A2").key()).isEqualTo(two.standing("A1").key());
+    assertThat(two.clusterView("A1").size()).isEqualTo(2);
+    assertThat(two.clusterView("A2").key()).isEqualTo(two.clusterView("A1").key());
   }
 
   @Test
@@ -147,10 +147,10 @@ class InfoHandlerTest {
     two.startWith("A1", TestMesh.conf("A1", 2, "memory"));
     two.startWith("A2", TestMesh.conf("A2", 2, "memory").replace("name lab", "name other"));
     two.reconcileRun(4_000);
-    assertThat(two.standing("A2").size()).isEqualTo(1);
+    assertThat(two.clusterView("A2").size()).isEqualTo(1);
     InfoHandler handler = new InfoHandler(two.mesh(), two.server("A2"), Connections.NONE);
     handler.answer("set-config:context=service;cluster-name=lab", two.now());
     two.reconcileRun(7_000);
-    assertThat(two.standing("A1").size()).isEqualTo(2);
+    assertThat(two.clusterView("A1").size()).isEqualTo(2);
   }
 }

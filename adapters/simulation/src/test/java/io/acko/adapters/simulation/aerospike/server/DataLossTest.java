@@ -22,7 +22,7 @@ class DataLossTest {
     assertThat(lab.readable("A3", RECORDS)).isEqualTo(RECORDS);
     lab.stop("A2").reconcileRun(5_000);
 
-    ClusterView last = lab.standing("A3");
+    ClusterView last = lab.clusterView("A3");
     assertThat(last.size()).isEqualTo(1);
     assertThat(last.hasIntegrity()).isTrue();
     assertThat(last.isAbandoned()).isFalse();

@@ -19,7 +19,7 @@ class MembershipTest {
   private static long untilSizeTwo(long seed, String lost) {
     TestMesh one = TestMesh.measured(seed);
     one.start("A1", "A2", "A3").reconcileRun(3_000 + seed);
-    String key = one.standing("A1").key();
+    String key = one.clusterView("A1").key();
     one.stop(lost);
     long passed = 0;
     while (one.running().stream().anyMatch(server -> server.clusterView().size() == 3)) {
@@ -44,36 +44,36 @@ class MembershipTest {
   @Test
   void aSingleNodeIsAClusterAfterTwoSeconds() {
     lab.start("A1").reconcileRun(1_900);
-    assertThat(lab.standing("A1").size()).isZero();
-    assertThat(lab.standing("A1").partitionGeneration()).isEqualTo(-1);
+    assertThat(lab.clusterView("A1").size()).isZero();
+    assertThat(lab.clusterView("A1").partitionGeneration()).isEqualTo(-1);
     assertThat(lab.server("A1").isOpen()).isTrue();
     lab.reconcileRun(500);
-    assertThat(lab.standing("A1").size()).isEqualTo(1);
-    assertThat(lab.standing("A1").partitionGeneration()).isZero();
+    assertThat(lab.clusterView("A1").size()).isEqualTo(1);
+    assertThat(lab.clusterView("A1").partitionGeneration()).isZero();
   }
 
   @Test
   void joinTakesMeasuredTimeAndHighestIdIsPrincipal() {
     lab.start("A1", "A2").reconcileRun(3_000);
-    assertThat(lab.standing("A1").principal()).isEqualTo("A2");
-    String key = lab.standing("A1").key();
+    assertThat(lab.clusterView("A1").principal()).isEqualTo("A2");
+    String key = lab.clusterView("A1").key();
     lab.start("A3").reconcileRun(1_350);
-    assertThat(lab.standing("A1").size()).isEqualTo(2);
+    assertThat(lab.clusterView("A1").size()).isEqualTo(2);
     lab.reconcileRun(500);
-    assertThat(lab.standing("A1").size()).isEqualTo(3);
-    assertThat(lab.standing("A1").principal()).isEqualTo("A3");
-    assertThat(lab.standing("A1").key()).isNotEqualTo(key);
+    assertThat(lab.clusterView("A1").size()).isEqualTo(3);
+    assertThat(lab.clusterView("A1").principal()).isEqualTo("A3");
+    assertThat(lab.clusterView("A1").key()).isNotEqualTo(key);
   }
 
   @Test
   void principalLossBrieflyOrphansOtherNodes() {
     three();
     lab.stop("A3").reconcileRun(1_700);
-    assertThat(lab.standing("A1").isMember()).isFalse();
-    assertThat(lab.standing("A1").size()).isEqualTo(3);
+    assertThat(lab.clusterView("A1").isMember()).isFalse();
+    assertThat(lab.clusterView("A1").size()).isEqualTo(3);
     lab.reconcileRun(1_500);
-    assertThat(lab.standing("A1").isMember()).isTrue();
-    assertThat(lab.standing("A1").principal()).isEqualTo("A2");
+    assertThat(lab.clusterView("A1").isMember()).isTrue();
+    assertThat(lab.clusterView("A1").principal()).isEqualTo("A2");
   }
 
   @Test
@@ -82,7 +82,7 @@ class MembershipTest {
     lab.stop("A1");
     boolean stale = false;
     for (int i = 0; i < 3_000; i++) {
-      ClusterView two = lab.reconcileRun(1).standing("A2");
+      ClusterView two = lab.reconcileRun(1).clusterView("A2");
       if (two.size() == 2 && !two.migrateAllowed()) {
         stale = true;
         assertThat(lab.remaining()).isZero();
@@ -95,15 +95,15 @@ class MembershipTest {
   @Test
   void ninthNodeIsOrphanUntilAnotherLeaves() {
     lab.start("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8").reconcileRun(4_000).start("A9");
-    String key = lab.standing("A1").key();
+    String key = lab.clusterView("A1").key();
     lab.reconcileRun(30_000);
-    assertThat(lab.standing("A9").size()).isZero();
-    assertThat(lab.standing("A9").isMember()).isFalse();
+    assertThat(lab.clusterView("A9").size()).isZero();
+    assertThat(lab.clusterView("A9").isMember()).isFalse();
     assertThat(lab.server("A9").isOpen()).isTrue();
-    assertThat(lab.standing("A1").key()).isEqualTo(key);
+    assertThat(lab.clusterView("A1").key()).isEqualTo(key);
     lab.stop("A2").reconcileRun(3_400);
-    assertThat(lab.standing("A9").isMember()).isTrue();
-    assertThat(lab.standing("A9").size()).isEqualTo(8);
+    assertThat(lab.clusterView("A9").isMember()).isTrue();
+    assertThat(lab.clusterView("A9").size()).isEqualTo(8);
   }
 
   @Test
@@ -123,30 +123,30 @@ class MembershipTest {
         .allMatch(server -> !server.clusterView().isMember())
         .allMatch(server -> server.clusterView().duplicates().toString().equals("[A1]"));
     lab.stop("A2").reconcileRun(5_000);
-    assertThat(lab.standing("A1").isMember()).isTrue();
-    assertThat(lab.standing("A1").duplicates()).isEmpty();
+    assertThat(lab.clusterView("A1").isMember()).isTrue();
+    assertThat(lab.clusterView("A1").duplicates()).isEmpty();
   }
 
   @Test
   void mismatchedReplicationFactorsStallUntilMembershipChanges() {
     lab.start("A1", "A2").reconcileRun(3_000);
-    String key = lab.standing("A1").key();
+    String key = lab.clusterView("A1").key();
     lab.startWith("A3", TestMesh.conf("A3", 3, "memory"));
     lab.reconcileRun(60_000);
-    assertThat(lab.standing("A1").size()).isEqualTo(2);
-    assertThat(lab.standing("A1").key()).isEqualTo(key);
-    assertThat(lab.standing("A1").migrateAllowed()).isFalse();
-    assertThat(lab.standing("A1").hasIntegrity()).isTrue();
-    assertThat(lab.standing("A1").namespaceSize("test")).isEqualTo(3);
-    assertThat(lab.standing("A3").size()).isZero();
-    assertThat(lab.standing("A3").isMember()).isTrue();
+    assertThat(lab.clusterView("A1").size()).isEqualTo(2);
+    assertThat(lab.clusterView("A1").key()).isEqualTo(key);
+    assertThat(lab.clusterView("A1").migrateAllowed()).isFalse();
+    assertThat(lab.clusterView("A1").hasIntegrity()).isTrue();
+    assertThat(lab.clusterView("A1").namespaceSize("test")).isEqualTo(3);
+    assertThat(lab.clusterView("A3").size()).isZero();
+    assertThat(lab.clusterView("A3").isMember()).isTrue();
     assertThat(lab.mesh().recluster(lab.server("A3"))).isEqualTo("ERROR::unknown");
     lab.server("A3").settings().namespace("test").orElseThrow().set("replication-factor", 2);
     lab.reconcileRun(60_000);
-    assertThat(lab.standing("A1").migrateAllowed()).isFalse();
+    assertThat(lab.clusterView("A1").migrateAllowed()).isFalse();
     lab.stop("A1").reconcileRun(4_000);
-    assertThat(lab.standing("A2").size()).isEqualTo(2);
-    assertThat(lab.standing("A3").migrateAllowed()).isTrue();
+    assertThat(lab.clusterView("A2").size()).isEqualTo(2);
+    assertThat(lab.clusterView("A3").migrateAllowed()).isTrue();
   }
 
   @Test
@@ -154,17 +154,17 @@ class MembershipTest {
     String two = TestMesh.conf("A1", 2, "memory").replace("lab", "lab\n  min-cluster-size 2");
     lab.startWith("A1", two);
     lab.reconcileRun(5_000);
-    assertThat(lab.standing("A1").isMember()).isFalse();
+    assertThat(lab.clusterView("A1").isMember()).isFalse();
     lab.startWith("A2", two.replace("node-id a1", "node-id a2"));
     lab.reconcileRun(4_000);
-    assertThat(lab.standing("A1").size()).isEqualTo(2);
+    assertThat(lab.clusterView("A1").size()).isEqualTo(2);
     lab.fill("A1", 50).stop("A2").reconcileRun(1_700);
-    assertThat(lab.standing("A1").isMember()).isFalse();
+    assertThat(lab.clusterView("A1").isMember()).isFalse();
     lab.reconcileRun(8_300);
-    assertThat(lab.standing("A1").size()).isEqualTo(2);
+    assertThat(lab.clusterView("A1").size()).isEqualTo(2);
     lab.reconcileRun(1_000);
-    assertThat(lab.standing("A1").size()).isZero();
-    assertThat(lab.standing("A1").isAbandoned()).isTrue();
+    assertThat(lab.clusterView("A1").size()).isZero();
+    assertThat(lab.clusterView("A1").isAbandoned()).isTrue();
     assertThat(lab.nodeNamespace("A1").objects().other()).isEqualTo(50);
   }
 
@@ -173,15 +173,17 @@ class MembershipTest {
     three();
     TestMesh again = TestMesh.measured(3);
     again.start("A1", "A2", "A3").reconcileRun(3_000);
-    assertThat(again.standing("A1").key()).isEqualTo(lab.standing("A1").key()).hasSizeLessThan(13);
+    assertThat(again.clusterView("A1").key())
+        .isEqualTo(lab.clusterView("A1").key())
+        .hasSizeLessThan(13);
   }
 
   @Test
   void aQuickRestartGivesANewKeyWithoutANewSize() {
     three();
-    String key = lab.standing("A2").key();
+    String key = lab.clusterView("A2").key();
     lab.stop("A1").reconcileRun(300).start("A1").reconcileRun(2_500);
-    assertThat(lab.standing("A2").size()).isEqualTo(3);
-    assertThat(lab.standing("A2").key()).isNotEqualTo(key);
+    assertThat(lab.clusterView("A2").size()).isEqualTo(3);
+    assertThat(lab.clusterView("A2").key()).isNotEqualTo(key);
   }
 }

@@ -10,7 +10,7 @@ class MigrationTest {
 
   private TestMesh three() {
     lab.start("A1", "A2", "A3").reconcileRun(3_000);
-    assertThat(lab.standing("A1").size()).isEqualTo(3);
+    assertThat(lab.clusterView("A1").size()).isEqualTo(3);
     return lab;
   }
 

@@ -45,7 +45,7 @@ public final class TestMesh {
     return servers.get(id);
   }
 
-  public ClusterView standing(String id) {
+  public ClusterView clusterView(String id) {
     return server(id).clusterView();
   }
 

@@ -41,7 +41,7 @@ class TimelineTest {
     }
 
     ClusterView of(String id) {
-      return lab.standing(id);
+      return lab.clusterView(id);
     }
   }
 

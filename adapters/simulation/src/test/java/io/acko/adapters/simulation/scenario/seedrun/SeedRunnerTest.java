@@ -114,7 +114,7 @@ class SeedRunnerTest {
         .isEqualTo(
             Map.of(
                 Profile.SHORT,
-                11L,
+                12L,
                 Profile.DELETES,
                 1L,
                 Profile.SWARM,
@@ -126,8 +126,6 @@ class SeedRunnerTest {
                 Profile.CHAOS,
                 1L,
                 Profile.SPEC_FUZZ,
-                1L,
-                Profile.BASIC,
                 1L));
   }
 }

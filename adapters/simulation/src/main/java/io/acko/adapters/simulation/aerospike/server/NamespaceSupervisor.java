@@ -1,0 +1,67 @@
+package io.acko.adapters.simulation.aerospike.server;
+
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Expires and evicts the records of one namespace on one server, once per {@code nsup-period}.
+ *
+ * <p>At a threshold, a node chooses an expiration time, and all nodes of its cluster evict the
+ * records up to it (server 8.1.2). Records without a TTL are never evicted.
+ */
+record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
+  /** How often a disabled supervisor looks for a dynamic change of its period. */
+  private static final Duration DISABLED_PERIOD = Duration.ofMinutes(1);
+
+  void schedule() {
+    Duration period = Duration.ofSeconds(setting("nsup-period"));
+    mesh.after((period.isZero() ? DISABLED_PERIOD : period).toMillis(), this::run);
+  }
+
+  private void run() {
+    if (!server.isRunning()) {
+      return;
+    }
+    PartitionTable table = data.partitionTable();
+    if (table != null && setting("nsup-period") > 0) {
+      data.expire(mesh.time().now());
+      List<NodeNamespace> members =
+          table.members().stream().filter(member -> member.node().isRunning()).toList();
+      if (hasReached("storage-engine.evict-used-pct", StorageUsage::usedShare, members)
+          || hasReached("evict-indexes-memory-pct", StorageUsage::indexesPercent, members)) {
+        evict(members);
+      }
+    }
+    schedule();
+  }
+
+  /** Uses the mean, because 4,096 partitions are spread far more evenly than the model's few. */
+  private boolean hasReached(
+      String threshold, ToDoubleFunction<StorageUsage> percent, List<NodeNamespace> members) {
+    return setting(threshold) > 0
+        && members.stream()
+                .map(member -> StorageUsage.of(server, member))
+                .mapToDouble(percent)
+                .average()
+                .orElse(0)
+            >= setting(threshold);
+  }
+
+  private void evict(List<NodeNamespace> members) {
+    List<Long> times = data.expirationTimes();
+    if (!times.isEmpty()) {
+      long last =
+          times.get(
+              Math.clamp(times.size() * setting("evict-tenths-pct") / 1_000, 0, times.size() - 1));
+      members.forEach(member -> member.evict(last));
+      mesh.notifyListeners(listener -> listener.evicted(server));
+    }
+  }
+
+  private long setting(String parameter) {
+    return server.setting(data.namespace(), parameter);
+  }
+}

@@ -1,0 +1,80 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Condition;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Counts the exemptions of a run, and checks that the operator has told the user of each. */
+public final class ExemptionOracle implements Oracle {
+  private final SimulationEngine engine;
+  private final OracleViolations violations;
+  private final SortedMap<Exemption, Integer> counts = new TreeMap<>();
+
+  /** When each event reason and each true condition was last shown. */
+  private final Map<String, Instant> shown = new TreeMap<>();
+
+  /** When the cause of each exemption last began. */
+  private final Map<Exemption, Instant> causes = new TreeMap<>();
+
+  public ExemptionOracle(SimulationEngine engine, OracleViolations violations) {
+    this.engine = engine;
+    this.violations = violations;
+  }
+
+  /** Returns how often each exemption was used. */
+  public SortedMap<Exemption, Integer> counts() {
+    return Collections.unmodifiableSortedMap(counts);
+  }
+
+  void use(Exemption exemption) {
+    use(exemption, engine.now());
+  }
+
+  /** Counts an exemption, whose notice must not be older than its cause. */
+  void use(Exemption exemption, Instant cause) {
+    counts.merge(exemption, 1, Integer::sum);
+    causes.put(exemption, cause);
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOf(Kinds.CLUSTER)) {
+      Stream.of(change.before(), change.after())
+          .flatMap(cluster -> cluster.clusterStatus().conditionList().stream())
+          .filter(condition -> condition.status() == Condition.Status.TRUE)
+          .forEach(condition -> shown.put(condition.type().text(), engine.now()));
+    }
+  }
+
+  /** An event counts once it is sent, because Kubernetes does not guarantee its delivery. */
+  @Override
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (call instanceof IoRequest.RecordEvent request) {
+      shown.put(request.event().reason(), engine.now());
+    }
+  }
+
+  @Override
+  public void ended() {
+    causes.forEach(
+        (exemption, cause) ->
+            exemption
+                .notice()
+                .filter(notice -> shown.getOrDefault(notice, Instant.MIN).isBefore(cause))
+                .ifPresent(
+                    notice ->
+                        violations.report(
+                            this,
+                            exemption + " at " + cause + " was not reported with " + notice)));
+  }
+}

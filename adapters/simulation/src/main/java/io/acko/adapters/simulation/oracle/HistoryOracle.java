@@ -1,0 +1,257 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.Incident.Fact;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Compares the cluster with the client's history each time that the servers form one complete
+ * cluster again. A lost or reverted write needs an {@link Exemption} from that {@link Incident}.
+ */
+public final class HistoryOracle implements Oracle, MeshListener {
+  private static final String NAMESPACE = "test";
+
+  /** How long the other servers can take to notice a failure (server 8.1.2: up to 2.9 s). */
+  private static final Duration DETECTION_TIME = Duration.ofSeconds(3);
+
+  private final SimulationEngine engine;
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
+  private final SimulatedClient client;
+  private final ExemptionOracle exemptions;
+  private final OracleViolations violations;
+  private final UserConsent consent;
+
+  private Optional<Incident> incident = Optional.empty();
+  private int replicas = 1;
+  private int members;
+  private boolean lostWrites;
+
+  /** Before a cluster is first ready, the operator knows no members that it could miss. */
+  private boolean wasReady;
+
+  private boolean clocksDiffered;
+  private boolean sawMissingMember;
+  private boolean pdbClosedSinceFault = true;
+  private Instant lastFault = Instant.MIN;
+  private Instant lastQuery = Instant.EPOCH;
+
+  public HistoryOracle(
+      SimulationEngine engine,
+      ObjectStore store,
+      SimulatedAerospike aerospike,
+      SimulatedClient client,
+      ExemptionOracle exemptions,
+      OracleViolations violations) {
+    this.engine = engine;
+    this.store = store;
+    this.aerospike = aerospike;
+    this.client = client;
+    this.exemptions = exemptions;
+    this.violations = violations;
+    this.consent = new UserConsent(store);
+  }
+
+  /** Returns whether any acknowledged write has been lost so far. */
+  public boolean hasLostWrites() {
+    return lostWrites;
+  }
+
+  /** Returns whether a node has failed or was isolated since the cluster was last complete. */
+  boolean hasFault() {
+    return incident.filter(Incident::hasFault).isPresent();
+  }
+
+  /** Returns why this actor may stop a pod that has the last replica of a record, if it may. */
+  Optional<Exemption> exemptionForStop(StoreWriter by, StoredObject pod) {
+    boolean drain = by == StoreWriter.DRAIN;
+    if (consent.covers(pod)) {
+      return Optional.of(Exemption.USER_CONSENT);
+    }
+    if (drain
+        && store.list(Kinds.STATEFUL_SET).stream().mapToInt(StoredObject::replicas).sum() == 1) {
+      return Optional.of(Exemption.ONLY_NODE_EVICTED);
+    }
+    boolean unnoticed =
+        drain ? !pdbClosedSinceFault : lastFault.isAfter(lastQuery.minus(DETECTION_TIME));
+    return Optional.of(Exemption.FAILURE_AFTER_LAST_CHECK).filter(_ -> hasFault() && unnoticed);
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    consent.changed(change);
+    if (change.isOf(Kinds.CLUSTER)) {
+      wasReady =
+          !change.isRemoved()
+              && (wasReady
+                  || change.after().clusterStatus().trueCondition(ConditionType.READY).isPresent());
+    }
+    if (change.isOfDatabasePod() && change.isRemoved() && !change.before().terminating()) {
+      removed(change);
+    } else if (change.isOf(Kinds.CLUSTER)
+        && change.by() == StoreWriter.OPERATOR
+        && sawMissingMember
+        && !change.before().clusterStatus().equals(change.after().clusterStatus())) {
+      incident.filter(Incident::hasFault).ifPresent(open -> open.add(Fact.OBSERVED));
+    } else if (change.isOf(ObjectKind.POD_DISRUPTION_BUDGET.kind())) {
+      pdbClosedSinceFault |= EvictionApi.blocksAll(change.after());
+    }
+  }
+
+  private void removed(StoreChange change) {
+    switch (change.by()) {
+      case OPERATOR, DRAIN, STATEFUL_SET_CONTROLLER ->
+          exemptionForStop(change.by(), change.before()).ifPresent(this::plannedStop);
+      case GARBAGE_COLLECTOR -> {
+        incident().add(Fact.DELETED_BY_USER);
+        fault(Fact.FAILURE);
+      }
+      case USER, KUBELET, SCHEDULER, CLAIM_CONTROLLER -> fault(Fact.FAILURE);
+    }
+  }
+
+  private void plannedStop(Exemption exemption) {
+    if (exemption == Exemption.USER_CONSENT) {
+      incident().add(Fact.USER_CONSENT);
+    } else if (exemption == Exemption.ONLY_NODE_EVICTED) {
+      incident().add(Fact.ONLY_NODE_EVICTED);
+    }
+  }
+
+  @Override
+  public void started(Server server) {
+    incident();
+  }
+
+  @Override
+  public void stopped(Server server) {
+    clocksDiffered |= server.clock(0) != 0;
+    if (server.nodeNamespace(NAMESPACE).isPresent()) {
+      incident().addStop((int) server.setting(NAMESPACE, "replication-factor"));
+    }
+  }
+
+  @Override
+  public void failed(Server server) {
+    fault(Fact.FAILURE);
+  }
+
+  @Override
+  public void isolated(Server server) {
+    fault(Fact.ISOLATION);
+  }
+
+  @Override
+  public void evicted(Server server) {
+    incident().add(Fact.RECORDS_EVICTED);
+  }
+
+  private void fault(Fact fact) {
+    incident().add(fact);
+    lastFault = engine.now();
+    pdbClosedSinceFault = false;
+  }
+
+  private Incident incident() {
+    if (incident.isEmpty()) {
+      incident = Optional.of(new Incident(engine.now(), replicas));
+      sawMissingMember = false;
+    }
+    return incident.get();
+  }
+
+  @Override
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.NodesRead) {
+      lastQuery = engine.now();
+    } else if (response instanceof IoResponse.Observed(var result)) {
+      checkIfComplete();
+      sawMissingMember =
+          result
+              .found()
+              .filter(view -> wasReady && view.startedServers().size() < members)
+              .isPresent();
+    }
+  }
+
+  /** Ends the incident if the cluster is complete. Call it before the client overwrites keys. */
+  public void checkIfComplete() {
+    List<Server> servers = aerospike.mesh().running();
+    if (isComplete(servers)) {
+      incident.ifPresent(ended -> audit(ended, servers));
+      incident = Optional.empty();
+      members = servers.size();
+      replicas =
+          servers
+              .getFirst()
+              .nodeNamespace(NAMESPACE)
+              .map(NodeNamespace::partitionTable)
+              .map(PartitionTable::replicas)
+              .orElse(1);
+    }
+  }
+
+  private boolean isComplete(List<Server> servers) {
+    return !servers.isEmpty()
+        && servers.stream().allMatch(server -> server.isStableMemberOf(servers.size()))
+        && store.list(Kinds.STATEFUL_SET).stream().mapToInt(StoredObject::replicas).sum()
+            == servers.size()
+        && store.list(Kinds.POD).stream()
+                .filter(pod -> !pod.terminating() && aerospike.server(pod.key()).isPresent())
+                .count()
+            == servers.size();
+  }
+
+  private void audit(Incident ended, List<Server> servers) {
+    clocksDiffered |= servers.stream().anyMatch(server -> server.clock(0) != 0);
+    if (clocksDiffered) {
+      ended.add(Fact.CLOCK_SKEW);
+    }
+    Set<Exemption> used = EnumSet.noneOf(Exemption.class);
+    List<AuditResult.Lost> unexplained = new ArrayList<>();
+    for (AuditResult.Lost lost : lost(servers.getFirst())) {
+      ended.explain(lost).ifPresentOrElse(used::add, () -> unexplained.add(lost));
+      client.forget(lost.key());
+      lostWrites = true;
+    }
+    used.forEach(exemption -> exemptions.use(exemption, ended.start()));
+    if (!unexplained.isEmpty()) {
+      violations.report(
+          this,
+          "%d writes were lost after %s, for example %s"
+              .formatted(unexplained.size(), ended, unexplained.getFirst()));
+    }
+  }
+
+  private List<AuditResult.Lost> lost(Server through) {
+    return aerospike.mesh().through(through, NAMESPACE, engine.now().toEpochMilli()).stream()
+        .flatMap(path -> client.audit(path::read).stream())
+        .filter(AuditResult.Lost.class::isInstance)
+        .map(AuditResult.Lost.class::cast)
+        .toList();
+  }
+}

@@ -1,0 +1,90 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** What has happened in the simulated world since the servers last formed one complete cluster. */
+final class Incident {
+  /** Something that can explain the loss of a write. */
+  enum Fact {
+    DELETED_BY_USER,
+    USER_CONSENT,
+    ONLY_NODE_EVICTED,
+    /** A server crashed, or its pod was deleted without asking the operator or the PDB. */
+    FAILURE,
+    ISOLATION,
+    RECORDS_EVICTED,
+    CLOCK_SKEW,
+    /** The operator saw that a member was missing, and then wrote a status. */
+    OBSERVED
+  }
+
+  private final Instant start;
+  private final Set<Fact> facts = EnumSet.noneOf(Fact.class);
+  private int replicas;
+  private int stops;
+
+  /** Starts an incident in a cluster that had this many replicas of each record. */
+  Incident(Instant start, int replicas) {
+    this.start = start;
+    this.replicas = replicas;
+  }
+
+  Instant start() {
+    return start;
+  }
+
+  void add(Fact fact) {
+    facts.add(fact);
+  }
+
+  /** Counts a server that has stopped with this replication factor. */
+  void addStop(int replicationFactor) {
+    replicas = Math.min(replicas, replicationFactor);
+    stops++;
+  }
+
+  boolean hasFault() {
+    return facts.contains(Fact.FAILURE) || facts.contains(Fact.ISOLATION);
+  }
+
+  /** Returns why the loss is not the operator's fault; empty if it is. */
+  Optional<Exemption> explain(AuditResult.Lost lost) {
+    boolean reverted = lost.found().isPresent();
+    return when(Fact.DELETED_BY_USER, true, Exemption.DELETED_BY_USER)
+        .or(() -> when(Fact.USER_CONSENT, true, Exemption.USER_CONSENT))
+        .or(() -> when(Fact.ONLY_NODE_EVICTED, true, Exemption.ONLY_NODE_EVICTED))
+        .or(() -> when(Fact.CLOCK_SKEW, reverted, Exemption.CLOCK_SKEW))
+        .or(
+            () ->
+                failure(reverted)
+                    .map(
+                        cause ->
+                            facts.contains(Fact.OBSERVED)
+                                ? cause
+                                : Exemption.FAILURE_NOT_OBSERVED));
+  }
+
+  private Optional<Exemption> failure(boolean reverted) {
+    return when(Fact.FAILURE, stops >= replicas, Exemption.ALL_REPLICAS_FAILED)
+        .or(() -> when(Fact.ISOLATION, stops > 0, Exemption.ISOLATED_NODE_STOPPED))
+        .or(
+            () ->
+                when(
+                    Fact.RECORDS_EVICTED,
+                    hasFault() && !reverted,
+                    Exemption.EVICTED_AFTER_FAILURE));
+  }
+
+  private Optional<Exemption> when(Fact fact, boolean condition, Exemption exemption) {
+    return Optional.of(exemption).filter(_ -> condition && facts.contains(fact));
+  }
+
+  @Override
+  public String toString() {
+    return "%d servers stopped with %d replicas, and %s".formatted(stops, replicas, facts);
+  }
+}

@@ -1,0 +1,59 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.OnDemandOperation;
+import io.acko.domain.spec.Uid;
+import java.util.List;
+import java.util.Optional;
+
+/** Tracks from the spec alone which pods the user wants refilled at their next planned restart. */
+final class RefillRequests {
+  private final ObjectStore store;
+  private boolean always;
+  private Optional<OnDemandOperation> operation = Optional.empty();
+
+  /** The pods that existed when the user requested the operation. */
+  private List<Uid> pods = List.of();
+
+  RefillRequests(ObjectStore store) {
+    this.store = store;
+  }
+
+  void changed(StoreChange change) {
+    if (!change.isOf(Kinds.CLUSTER) || change.by() != StoreWriter.USER) {
+      return;
+    }
+    ClusterSpec spec = ClusterSpec.read(change.after().spec());
+    always = spec.lifecycle().refillsOnRestart();
+    if (!spec.operation().equals(operation)) {
+      operation = spec.operation();
+      pods =
+          store.list(Kinds.POD).stream()
+              .filter(this::isInOperation)
+              .map(StoredObject::uid)
+              .toList();
+    }
+  }
+
+  private boolean isInOperation(StoredObject pod) {
+    return operation
+        .filter(OnDemandOperation::refill)
+        .filter(request -> request.pods().isEmpty() || request.pods().contains(pod.key().name()))
+        .isPresent();
+  }
+
+  boolean includes(StoredObject pod) {
+    return always || pods.contains(pod.uid());
+  }
+
+  /** Returns whether the spec asks for a restart of this pod, with a refill. */
+  boolean isDue(StoredObject pod) {
+    return pods.contains(pod.uid())
+        || (always && (operation.isPresent() || AvailabilityOracle.isOutdated(store, pod)));
+  }
+}

@@ -1,0 +1,50 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.disruption.DataLossOverride;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Tracks for which pods the user accepts the loss of the client's records. */
+final class UserConsent {
+  private static final String NAMESPACE = "test";
+
+  private final ObjectStore store;
+
+  /** Consent covers the pods that exist while it is valid, because the operator acts later. */
+  private final Set<String> pods = new TreeSet<>();
+
+  private boolean coversChange;
+  private boolean permanent;
+
+  UserConsent(ObjectStore store) {
+    this.store = store;
+  }
+
+  void changed(StoreChange change) {
+    if (change.isOf(Kinds.CLUSTER) && change.by() == StoreWriter.USER) {
+      StoredObject cluster = change.after();
+      Optional<String> value = cluster.annotation(DataLossOverride.ANNOTATION);
+      coversChange =
+          value.equals(change.before().annotation(DataLossOverride.ANNOTATION))
+              ? coversChange
+                  && value.isPresent()
+                  && cluster.generation() == change.before().generation()
+              : DataLossOverride.namespacesIn(value.orElse("")).contains(NAMESPACE);
+      permanent =
+          cluster.spec().map("lifecycle").list("cacheNamespaces").texts().contains(NAMESPACE);
+    }
+    if (coversChange || permanent) {
+      store.list(Kinds.POD).forEach(pod -> pods.add(pod.uid().text()));
+    }
+  }
+
+  boolean covers(StoredObject pod) {
+    return pods.contains(pod.uid().text());
+  }
+}

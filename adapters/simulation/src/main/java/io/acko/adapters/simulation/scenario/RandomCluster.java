@@ -1,0 +1,120 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.engine.decision.FaultScheduler;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
+import java.time.Duration;
+
+/** Chooses the initial cluster of a random run, and how full it is. */
+final class RandomCluster {
+  /** The percentage of runs with each size from 1. A run costs about the square of its size. */
+  private static final int[] SIZES = {8, 30, 42, 11, 3, 1, 1, 4};
+
+  private static final int[] REPLICATION_FACTORS = {10, 75, 15};
+  private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
+  private static final Duration CREATION = Duration.ofMinutes(20);
+
+  /** Longer than the interval between two reconciles of an idle cluster. */
+  private static final Duration FILL_TIME = Duration.ofSeconds(70);
+
+  /** Low, so that the few partitions of the model never take one node to stop-writes. */
+  private static final int EVICT_USED_PERCENT = 12;
+
+  /** So many that the records which the client adds later hardly change the usage. */
+  private static final int EVICTABLE_RECORDS = 1_200;
+
+  private final SimulationEnvironment env;
+  private final FaultScheduler scheduler;
+  private final RandomStream random;
+  private final SpecBuilder spec;
+
+  RandomCluster(SimulationEnvironment env) {
+    this.env = env;
+    this.scheduler = env.faultScheduler();
+    this.random = env.engine().seed().stream("cluster");
+    this.spec = env.user().spec();
+  }
+
+  /** Returns a size from 1 to 8. */
+  static int size(RandomStream random) {
+    return 1 + weighted(random, SIZES);
+  }
+
+  /** Returns a replication factor from 1 to 3. */
+  static int replicationFactor(RandomStream random) {
+    return 1 + weighted(random, REPLICATION_FACTORS);
+  }
+
+  private static int weighted(RandomStream random, int[] percentages) {
+    int index = 0;
+    for (int rest = random.nextInt(100); rest >= percentages[index]; index++) {
+      rest -= percentages[index];
+    }
+    return index;
+  }
+
+  /** Sets the user's spec. */
+  RandomCluster choose() {
+    spec.size(scheduler.number("cluster", "size", size(random), 3))
+        .replicationFactor(
+            scheduler.number("cluster", "replication factor", replicationFactor(random), 2))
+        .racks(
+            scheduler.number(
+                "cluster", "racks", random.happens(0.6) ? 0 : 1 + random.nextInt(3), 0))
+        .pvcs(flag("pvcs", 0.5))
+        .retainPvcs(flag("retained pvcs", 0.5))
+        .refill(flag("refill", 0.3))
+        .expiration(flag("expiration", 0.5))
+        .dynamicConfig(flag("dynamic config", 0.3))
+        .podManagement(flag("ordered", 0.3) ? "OrderedReady" : "Parallel");
+    env.user().acceptLossOfOnlyReplica();
+    // Most reconciles during a change are polls, so these two make a run much cheaper.
+    if (flag("slow polls", 0.75)) {
+      env.operator().setPollInterval(SLOW_POLL_INTERVAL);
+    }
+    if (flag("fast termination", 0.6)) {
+      spec.gracePeriodSeconds(5);
+    }
+    return this;
+  }
+
+  /** Creates the cluster without faults and starts the client. Some runs come close to evicting. */
+  void create(HistoryLoad load) {
+    boolean evicts =
+        flag("evicts", 0.2)
+            && spec.replicationFactor() > 1
+            && spec.size() > spec.replicationFactor();
+    if (evicts) {
+      spec.expiration(true)
+          .storageEngine(JsonObject.build().put("evict-used-pct", EVICT_USED_PERCENT).build());
+    }
+    env.operator().start();
+    env.user().applySpec();
+    env.engine().runUntil(() -> env.user().isInPhase(ClusterPhase.COMPLETED), CREATION);
+    load.begin();
+    if (evicts) {
+      load.addEvictable(EVICTABLE_RECORDS);
+      fillTo(
+          scheduler.number("cluster", "used percent", 6 + random.nextInt(5), 10),
+          load.client().acknowledged());
+    }
+  }
+
+  private void fillTo(int percent, long records) {
+    Mesh mesh = env.aerospike().mesh();
+    for (Server server : mesh.running()) {
+      long capacity = spec.size() * StorageUsage.of(server, server.namespaces().getFirst()).total();
+      mesh.setRecordBytes(
+          capacity * percent / 100 / Math.max(1, records * spec.replicationFactor()));
+    }
+    env.engine().run(FILL_TIME);
+  }
+
+  private boolean flag(String name, double probability) {
+    return scheduler.flag("cluster", name, random.happens(probability));
+  }
+}

@@ -1,0 +1,202 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.oracle.Exemption;
+import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Changes that once lost or reverted writes, under the client and oracles of the random runs. */
+class HistoryScenarioTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration A_WHILE = Duration.ofMinutes(3);
+
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 300);
+  private final OracleSet oracles = new OracleSet(env);
+  private final HistoryLoad load = new HistoryLoad(env, oracles);
+  private final SpecBuilder spec = env.user().spec();
+
+  @Test
+  void restartKeepsRewrittenKeys() {
+    spec.pvcs(true);
+    create();
+
+    spec.label("restart", "now");
+    converge();
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void historyOracleDetectsRewrittenKeysThatLoseByGeneration() {
+    spec.pvcs(true).conflictsByGeneration();
+    create();
+
+    spec.label("restart", "now");
+    converge();
+
+    assertThat(violations()).contains("HistoryOracle");
+  }
+
+  @ParameterizedTest(name = "recreated: {0}")
+  @ValueSource(booleans = {false, true})
+  void rackDoesNotReturnOnItsOldPvcs(boolean recreated) {
+    spec.pvcs(true).retainPvcs(true).racks(3);
+    create();
+    spec.size(2).racks(2);
+    converge();
+    if (recreated) {
+      env.user().deleteCluster();
+      env.engine().run(A_WHILE);
+    }
+
+    spec.size(3).racks(3);
+    request();
+
+    assertThat(blocked().reason()).isEqualTo("StalePVC");
+    new StatusFollower(env).deleteStalePvcs();
+    converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  @Tag("B206")
+  void fullClusterMovesToNewRacks() {
+    spec.size(8).gracePeriodSeconds(2);
+    create();
+
+    spec.racks(2);
+    converge();
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void newPodStartsNoServerWhileItReachesNoMember() {
+    create();
+    env.aerospike()
+        .mesh()
+        .resolveNoNames(env.engine().now().plus(A_WHILE).plusSeconds(10).toEpochMilli());
+
+    spec.size(4);
+    request();
+
+    assertThat(env.aerospike().mesh().running()).hasSize(3);
+    converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void scaleDownWaitsUntilTheEvictionThresholdIsRaised() {
+    spec.expiration(true).storageEngine(evictingAt(25));
+    create();
+    load.addEvictable(1_000);
+    env.aerospike().mesh().setRecordBytes(280_000);
+
+    spec.size(2);
+    request();
+
+    assertThat(blocked().reason()).isEqualTo("CapacityThreshold");
+    spec.dynamicConfig(true).storageEngine(evictingAt(50));
+    converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void drainOfTheOnlyReplicaNeedsTheCommandInTheStatus() {
+    spec.replicationFactor(1);
+    create();
+    env.engine().run(Duration.ofSeconds(10));
+    NodeFaults machines = new NodeFaults(env);
+    assertThat(machines.drain(env.user().pods().getFirst())).isFalse();
+
+    String message = blocked().message();
+    new ResourceFixtures(env)
+        .annotate(DataLossOverride.ANNOTATION, message.substring(message.lastIndexOf('=') + 1));
+    env.engine().run(Duration.ofSeconds(10));
+
+    assertThat(machines.drain(env.user().pods().getFirst())).isTrue();
+    env.engine().run(A_WHILE);
+    assertThat(machines.drain(env.user().pods().getLast())).isFalse();
+    assertThat(violations()).isEmpty();
+    assertThat(oracles.exemptions().counts()).containsKey(Exemption.USER_CONSENT);
+  }
+
+  @Test
+  void refillOfTwoNodesKeepsTheStorageAndSaysSo() {
+    spec.size(2).pvcs(true).refill(true);
+    create();
+
+    spec.label("restart", "now");
+    converge();
+
+    assertThat(violations()).isEmpty();
+    assertThat(oracles.exemptions().counts()).containsKey(Exemption.REFILL_ABANDONED);
+  }
+
+  @Test
+  void exemptionWithoutItsNoticeIsAViolation() {
+    env.operator().injectedBug(InjectedBugs.alteringStatus(HistoryScenarioTest::withoutDataAtRisk));
+    create();
+
+    env.user().pods().forEach(pod -> env.user().delete(Kinds.POD, pod.key().name()));
+    env.engine().run(A_WHILE);
+
+    assertThat(violations()).contains("ExemptionOracle");
+  }
+
+  private static ClusterStatus withoutDataAtRisk(ClusterStatus status) {
+    SortedMap<ConditionType, Condition> conditions = new TreeMap<>(status.conditions());
+    conditions.remove(ConditionType.DATA_AT_RISK);
+    return status.toBuilder().conditions(conditions).build();
+  }
+
+  private static JsonObject evictingAt(int percent) {
+    return JsonObject.build().put("evict-used-pct", percent).build();
+  }
+
+  private void create() {
+    env.operator().start();
+    converge();
+    load.begin();
+  }
+
+  private void request() {
+    env.user().applySpec();
+    env.engine().run(A_WHILE);
+  }
+
+  private void converge() {
+    env.user().applySpec();
+    oracles.convergence().requireWithin(TIMEOUT);
+  }
+
+  private Condition blocked() {
+    return env.user()
+        .cluster()
+        .orElseThrow()
+        .clusterStatus()
+        .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+        .orElseThrow();
+  }
+
+  private List<String> violations() {
+    env.engine().run(Duration.ofSeconds(30));
+    oracles.ended();
+    return oracles.violations().all().stream().map(OracleViolation::oracle).toList();
+  }
+}

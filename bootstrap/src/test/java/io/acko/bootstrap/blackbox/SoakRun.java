@@ -1,0 +1,283 @@
+package io.acko.bootstrap.blackbox;
+
+import static io.acko.bootstrap.blackbox.Waits.await;
+
+import com.aerospike.client.AerospikeException;
+import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.bootstrap.blackbox.SoakSpec.Change;
+import io.acko.bootstrap.blackbox.SoakSpec.Storage;
+import io.acko.bootstrap.blackbox.SoakTotals.Counter;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * The soak of one cluster. Each step takes random actions on the stable cluster, waits until it is
+ * stable again and audits every key. The seed fixes the choices, but not their timing.
+ */
+final class SoakRun {
+  private static final int MAX_OPERATIONS_BETWEEN_ACTIONS = 600;
+  private static final int EXAMPLES = 5;
+
+  private enum Action {
+    KILL_POD,
+    LOSE_VOLUME,
+    CHANGE_SPEC,
+    REVERT_SPEC,
+    RESTART,
+    DRAIN,
+    KILL_OPERATOR
+  }
+
+  private final Installation installation;
+  private final ClusterUnderTest cluster;
+  private final long seed;
+  private final SoakTotals totals;
+  private final Random random;
+  private final SoakAdministrator administrator;
+  private final SoakHistory history = new SoakHistory();
+  private final Set<String> seenEvents = new HashSet<>();
+
+  /** The spec at the start of the current step, followed by those that the step has applied. */
+  private final List<SoakSpec> specs = new ArrayList<>();
+
+  private SoakSpec spec;
+  private int step;
+
+  private SoakRun(
+      Installation installation, ClusterUnderTest cluster, long seed, SoakTotals totals) {
+    this.installation = installation;
+    this.cluster = cluster;
+    this.seed = seed;
+    this.totals = totals;
+    // The first values of Random are similar for consecutive seeds.
+    random = new Random(new Random(seed).nextLong());
+    administrator = new SoakAdministrator(installation, cluster, totals);
+    spec = SoakSpec.initial(seed);
+  }
+
+  /** Creates a cluster and starts new steps for this long. */
+  static void play(Installation installation, long seed, Duration duration, SoakTotals totals) {
+    try (ClusterUnderTest cluster = new ClusterUnderTest(installation)) {
+      SoakRun run = new SoakRun(installation, cluster, seed, totals);
+      try {
+        run.playSteps(duration);
+      } catch (RuntimeException failure) {
+        run.violation("the soak cannot continue: " + failure);
+        throw failure;
+      }
+    }
+  }
+
+  private void playSteps(Duration duration) {
+    boolean dynamic = random.nextBoolean();
+    log("create in %s, dynamic configuration %b".formatted(cluster.namespace(), dynamic));
+    String patch = spec.patch(cluster.namespace()) + "enableDynamicConfigUpdate: " + dynamic;
+    submit(() -> cluster.create(patch));
+    awaitStable();
+    try (SoakWorkload workload = new SoakWorkload(cluster::readyIps, history, totals, seed);
+        PodHistory pods = new PodHistory(cluster.databasePods())) {
+      workload.load();
+      Instant end = Instant.now().plus(duration);
+      do {
+        playStep(workload, pods);
+      } while (Instant.now().isBefore(end));
+    }
+  }
+
+  private void playStep(SoakWorkload workload, PodHistory pods) {
+    step++;
+    specs.clear();
+    specs.add(spec);
+    int stoppedBefore = pods.deleted().size();
+    int evictionsBefore = administrator.evictions();
+    List<Action> actions = drawActions();
+
+    workload.runAround(
+        () -> {
+          for (Action action : actions) {
+            take(action);
+            long next = workload.acknowledged() + random.nextInt(MAX_OPERATIONS_BETWEEN_ACTIONS);
+            administrator.workUntil("acknowledged writes", () -> workload.acknowledged() > next);
+          }
+          awaitStable();
+        });
+
+    int stopped = pods.deleted().size() - stoppedBefore;
+    if (stopped > 0) {
+      coldStart(actions, administrator.evictions() > evictionsBefore)
+          .ifPresent(history::coldStarted);
+    }
+    audit(workload);
+    totals.add(Counter.PODS_STOPPED, stopped);
+    totals.add(Counter.STEPS, 1);
+  }
+
+  private List<Action> drawActions() {
+    List<Action> actions = new ArrayList<>();
+    actions.add(chance(15) ? Action.RESTART : Action.CHANGE_SPEC);
+    if (chance(40)) {
+      boolean revert = actions.contains(Action.CHANGE_SPEC) && chance(50);
+      actions.add(revert ? Action.REVERT_SPEC : Action.CHANGE_SPEC);
+    }
+    if (chance(25)) {
+      actions.add(random.nextInt(actions.size()) + 1, Action.KILL_OPERATOR);
+    }
+    // Drains and faults excuse returned deletes on PVCs, which would leave few refills checked.
+    int disruptionPercent = spec.storage() == Storage.REFILL ? 20 : 40;
+    if (chance(disruptionPercent)) {
+      actions.add(random.nextInt(actions.size() + 1), Action.DRAIN);
+    }
+    // A fault comes first, while every replica exists. Any later overlap is the operator's doing.
+    if (chance(disruptionPercent)) {
+      boolean loseVolume = spec.storage() != Storage.MEMORY && chance(30);
+      actions.addFirst(loseVolume ? Action.LOSE_VOLUME : Action.KILL_POD);
+    }
+    return actions;
+  }
+
+  private void take(Action action) {
+    switch (action) {
+      case KILL_POD, LOSE_VOLUME ->
+          administrator.kill(drawPods(action, 1).getFirst(), action == Action.LOSE_VOLUME);
+      case CHANGE_SPEC -> {
+        Change change = Change.values()[random.nextInt(Change.values().length)];
+        apply("change " + change, spec.with(change, random));
+      }
+      case REVERT_SPEC -> apply("revert", specs.getFirst());
+      case RESTART -> {
+        log(action.name());
+        submit(() -> cluster.patch("operations: [{kind: PodRestart, id: step-" + step + "}]"));
+        totals.add(Counter.SPEC_CHANGES, 1);
+      }
+      case DRAIN -> administrator.drain(drawPods(action, 2));
+      case KILL_OPERATOR -> {
+        log(action.name());
+        installation.killOperator();
+        totals.add(Counter.OPERATOR_KILLS, 1);
+      }
+    }
+  }
+
+  private List<Pod> drawPods(Action action, int count) {
+    List<Pod> pods = new ArrayList<>(cluster.databasePods().list().getItems());
+    // The number of pods depends on timing, and must not affect later choices.
+    Collections.shuffle(pods, new Random(random.nextLong()));
+    List<Pod> drawn = pods.stream().limit(count).toList();
+    log(action + " " + drawn.stream().map(pod -> pod.getMetadata().getName()).toList());
+    return drawn;
+  }
+
+  private void apply(String what, SoakSpec next) {
+    if (!next.equals(spec)) {
+      log(what + " to " + next);
+      submit(() -> cluster.patch(next.patch(cluster.namespace())));
+      spec = next;
+      specs.add(next);
+      totals.add(Counter.SPEC_CHANGES, 1);
+    }
+  }
+
+  /** Repeats a request while the webhook is down, as it is after any cluster's operator kill. */
+  private static void submit(Runnable request) {
+    await("the webhook")
+        .ignoreExceptionsMatching(
+            failure ->
+                failure instanceof KubernetesClientException refused
+                    && refused.getCode() / 100 != 4)
+        .untilAsserted(request::run);
+  }
+
+  private void awaitStable() {
+    administrator.workUntil("a stable cluster", () -> !administrator.isDraining() && isStable());
+  }
+
+  /** Asks the servers too, because the status is outdated after an eviction or an operator kill. */
+  private boolean isStable() {
+    if (!Clusters.isSettled(cluster.resource().require())) {
+      return false;
+    }
+    List<Pod> pods = cluster.databasePods().list().getItems();
+    if (pods.size() != spec.size() || !pods.stream().allMatch(PodHistory::isReady)) {
+      return false;
+    }
+    List<String> keys = cluster.info("cluster-stable:ignore-migrations=false;size=" + spec.size());
+    return keys.size() == spec.size()
+        && Set.copyOf(keys).size() == 1
+        && keys.getFirst().matches("\\p{XDigit}+");
+  }
+
+  /** Returns why a pod that stopped in this step was allowed to start with its old records. */
+  private Optional<SoakExemption> coldStart(List<Action> actions, boolean evicted) {
+    if (spec.storage() == Storage.MEMORY) {
+      return Optional.empty();
+    }
+    if (spec.storage() == Storage.KEEP) {
+      return Optional.of(SoakExemption.RESTART_WITH_KEEP);
+    }
+    boolean abandoned =
+        seenEvents.addAll(
+            cluster.events("RefillAbandoned").stream()
+                .map(event -> event.getMetadata().getResourceVersion())
+                .toList());
+    if (actions.contains(Action.KILL_POD)) {
+      return Optional.of(SoakExemption.RESTART_AFTER_FAULT);
+    }
+    if (evicted) {
+      return Optional.of(SoakExemption.RESTART_AFTER_EVICTION);
+    }
+    if (specs.stream().anyMatch(applied -> applied.size() <= applied.replicas())) {
+      return Optional.of(SoakExemption.TOO_FEW_NODES_TO_REFILL);
+    }
+    // A single change that nothing disturbs gives the operator no reason to abandon a refill.
+    return Optional.of(SoakExemption.REFILL_ABANDONED).filter(_ -> abandoned && actions.size() > 1);
+  }
+
+  private void audit(SoakWorkload workload) {
+    Map<String, Read> reads =
+        await("a read of all records")
+            .ignoreExceptionsInstanceOf(AerospikeException.class)
+            .until(workload::readAll, _ -> true);
+    SoakHistory.Audit audit = history.audit(reads);
+    audit.excused().forEach(totals::excuse);
+    log("audited %d keys, excused %d deletes".formatted(reads.size(), audit.excused().size()));
+    requireNone(audit.notKept(), "writes were lost or reverted");
+    requireNone(audit.returned(), "deleted records returned");
+  }
+
+  private void requireNone(List<?> findings, String what) {
+    if (!findings.isEmpty()) {
+      violation(
+          "%d %s, such as %s"
+              .formatted(findings.size(), what, findings.stream().limit(EXAMPLES).toList()));
+    }
+  }
+
+  private void violation(String message) {
+    log("VIOLATION: " + message);
+    totals.addViolation(position() + ": " + message);
+    installation.saveReport("soak-" + seed + "-step-" + step, cluster.namespace());
+  }
+
+  private boolean chance(int percent) {
+    return random.nextInt(100) < percent;
+  }
+
+  private void log(String message) {
+    System.out.printf("[%4d s] %s: %s%n", totals.elapsedSeconds(), position(), message);
+  }
+
+  private String position() {
+    return "seed %d (%s), step %d".formatted(seed, spec.storage(), step);
+  }
+}

@@ -1,0 +1,45 @@
+package io.acko.domain.admission.rules;
+
+import io.acko.domain.aerospike.config.ConflictResolution;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Warns of settings under which acknowledged writes are not as safe as they seem. */
+final class DurabilityRules {
+  private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
+
+  static final List<ValidationRule> ALL =
+      List.of(
+          ValidationRule.warning(
+              "conflict-resolution-by-generation",
+              NAMESPACES,
+              "namespace {} " + ConflictResolution.RISK,
+              ConflictResolution.REMEDY,
+              DurabilityRules::byGeneration),
+          ValidationRule.warning(
+              "cache-namespace-unknown",
+              "spec.lifecycle.cacheNamespaces[*]",
+              "'{}' is not a namespace of this cluster",
+              "use a name from " + NAMESPACES,
+              DurabilityRules::unknownCaches));
+
+  private DurabilityRules() {}
+
+  private static Stream<RuleMatch> byGeneration(ValidationInput input) {
+    List<String> names = ConflictResolution.byGeneration(input.cluster(), input.names().defaults());
+    return names.isEmpty()
+        ? Stream.empty()
+        : Stream.of(RuleMatch.missing(NAMESPACES, String.join(", ", names)));
+  }
+
+  private static Stream<RuleMatch> unknownCaches(ValidationInput input) {
+    Set<String> names = ReplicationFactors.of(input.cluster()).namespaces();
+    return input
+        .spec()
+        .select("lifecycle.cacheNamespaces[*]")
+        .filter(field -> input.isComplete() && field.text().filter(names::contains).isEmpty())
+        .map(SpecField::invalid);
+  }
+}

@@ -1,0 +1,43 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterDefaults;
+import io.acko.domain.spec.ObjectKind;
+import java.util.Optional;
+
+/** Records the {@link ClusterDefaults} on a cluster's objects, and reads them back. */
+public final class RecordedDefaults {
+  private RecordedDefaults() {}
+
+  /** Returns the recorded defaults, or the latest ones for a cluster without a past. */
+  public static ClusterDefaults of(ObservedCluster observed) {
+    String name = DefaultClusterName.of(observed);
+    // PVCs count last, because they may be left over from a former cluster.
+    return version(observed, ObjectKind.STATEFUL_SET)
+        .or(() -> version(observed, ObjectKind.CONFIG_MAP))
+        .or(() -> version(observed, ObjectKind.PERSISTENT_VOLUME_CLAIM))
+        .or(
+            () ->
+                Optional.of(0).filter(_ -> observed.resource().status().appliedSpec().isPresent()))
+        .map(version -> new ClusterDefaults(name, version))
+        .orElseGet(() -> ClusterDefaults.latest(name));
+  }
+
+  /** Returns the annotations that record the defaults; none for those of ACKO. */
+  public static JsonObject annotations(ClusterResource resource) {
+    JsonObject name = DefaultClusterName.annotations(resource);
+    int version = resource.defaults().version();
+    return version == 0
+        ? name
+        : name.with(ClusterDefaults.ANNOTATION, JsonValue.of(String.valueOf(version)));
+  }
+
+  private static Optional<Integer> version(ObservedCluster observed, ObjectKind kind) {
+    return observed
+        .objects(kind)
+        .map(object -> object.body().map("metadata").map("annotations"))
+        .map(annotations -> annotations.integer(ClusterDefaults.ANNOTATION).orElse(0))
+        .max(Integer::compare);
+  }
+}

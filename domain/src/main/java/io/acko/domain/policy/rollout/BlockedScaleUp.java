@@ -1,0 +1,31 @@
+package io.acko.domain.policy.rollout;
+
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.scaleup.StalePvcCheck;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Finds the first stale PVC that keeps a pod from being created. */
+final class BlockedScaleUp {
+  private BlockedScaleUp() {}
+
+  static Optional<PolicyResult> of(ReconcileContext context) {
+    // Until a scale-down is verified, its PVC may hold the last replica and must not be deleted.
+    if (context.operatorState().disruption().scaleDown().isPresent()) {
+      return Optional.empty();
+    }
+    List<Rack> racks = context.spec().racks();
+    List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
+    return IntStream.range(0, racks.size())
+        .filter(i -> replicas.get(i) < context.spec().rackSizes().get(i))
+        .mapToObj(i -> StalePvcCheck.blocker(context.observed(), racks.get(i), replicas.get(i)))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .map(why -> new PolicyResult.Wait(new WaitReason("StalePVC", why, Optional.empty())));
+  }
+}

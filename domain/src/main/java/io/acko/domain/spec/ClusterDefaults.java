@@ -1,0 +1,25 @@
+package io.acko.domain.spec;
+
+/**
+ * The defaults that a cluster got when it was created. A new default applies only to later
+ * clusters, so that upgrading the operator changes nothing that runs (ADR 0089).
+ *
+ * @param clusterName the Aerospike {@code cluster-name} if the spec sets none (ADR 0072)
+ * @param version 0 for the defaults of ACKO; each later version adds some
+ */
+public record ClusterDefaults(String clusterName, int version) {
+  /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
+  public static final String ANNOTATION = "acko.io/defaults-version";
+
+  private static final int LATEST = 1;
+
+  /** Returns the defaults of a new cluster. */
+  public static ClusterDefaults latest(String clusterName) {
+    return new ClusterDefaults(clusterName, LATEST);
+  }
+
+  /** Returns whether {@code conflict-resolution-policy} defaults to {@code last-update-time}. */
+  public boolean resolvesConflictsByTime() {
+    return version >= 1;
+  }
+}

@@ -1,0 +1,121 @@
+package io.acko.domain.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.RestartReason;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Eviction thresholds, and what the PDB makes of the safety checks. */
+class EvictionChecksTest {
+  private static final String POD = "demo-0-2";
+  private static final String NEAR_THRESHOLD = "nsup-period=5 storage-engine.evict-used-pct=12";
+
+  /** Each node uses 10% of its storage. */
+  @ParameterizedTest
+  @CsvSource({
+    "3, nsup-period=5 storage-engine.evict-used-pct=16, true",
+    "3, nsup-period=5 storage-engine.evict-used-pct=17, false",
+    "5, nsup-period=5 storage-engine.evict-used-pct=16, false",
+    "3, nsup-period=0 storage-engine.evict-used-pct=12, false",
+    "3, nsup-period=5 storage-engine.evict-used-pct=90 data_used_bytes=?, true",
+    "3, nsup-period=5 indexes-memory-budget=9000 indexes_memory_used_pct=40 evict-indexes-memory-pct=50, true",
+    "3, nsup-period=5 indexes-memory-budget=9000 indexes_memory_used_pct=20 evict-indexes-memory-pct=50, false"
+  })
+  void thresholdBlocksRestartScaleDownAndEvictionAlike(
+      int size, String statistics, boolean blocked) {
+    TestCluster cluster = reporting(TestCluster.stable(size), statistics);
+
+    assertThat(
+            isSafe(cluster, DisruptionRequest.restart(List.of(POD), RestartReason.CONFIG_CHANGED)))
+        .isEqualTo(!blocked);
+    assertThat(isSafe(cluster, DisruptionRequest.scaleDown("demo-0", size, "demo-0-" + (size - 1))))
+        .isEqualTo(!blocked);
+    assertThat(checks(cluster).evictableMembers(1)).isEqualTo(blocked ? 0 : 1);
+  }
+
+  @Test
+  void nodesThatHoldEveryRecordTakeOverNothing() {
+    TestCluster cluster =
+        reporting(TestCluster.stable(2), "nsup-period=5 storage-engine.evict-used-pct=10");
+
+    assertThat(checks(cluster).evictableMembers(1)).isOne();
+  }
+
+  @Test
+  void allowsOnlyAsManyEvictionsAsTheOthersHaveRoomFor() {
+    TestCluster cluster =
+        reporting(
+            TestCluster.stable(5),
+            "effective_replication_factor=3 nsup-period=5 storage-engine.evict-used-pct=16");
+
+    assertThat(checks(cluster).evictableMembers(2)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {NEAR_THRESHOLD, "effective_replication_factor=1", "objects=500"})
+  void consentOrADeclaredCacheLetsTheDrainGoOn(String risk) {
+    TestCluster cluster = reporting(TestCluster.stable(3), risk);
+    ClusterSpec cache =
+        ClusterSpec.read(
+            cluster.spec().document().overlaidBy(Doc.of("{lifecycle: {cacheNamespaces: [test]}}")));
+
+    assertThat(checks(cluster).evictableMembers(1)).isZero();
+    assertThat(checks(cluster).refusal().orElseThrow()).contains(DataLossOverride.ANNOTATION);
+    assertThat(checks(cluster.copy().allowDataLoss("test")).evictableMembers(1)).isOne();
+    assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
+  }
+
+  @Test
+  void singleNodeStaysEvictable() {
+    assertThat(checks(TestCluster.stable(1)).evictableMembers(1)).isOne();
+  }
+
+  @Test
+  @Tag("B211")
+  void brokenPodIsEvictableOnlyWhileTheOthersHoldEveryRecord() {
+    TestCluster cluster = TestCluster.stable(4);
+    cluster.pod(POD).down("CrashLoopBackOff");
+    cluster.later(Duration.ofMinutes(1));
+    assertThat(checks(cluster).allowsEvictingBrokenPods()).as("not noticed").isFalse();
+
+    cluster.joined("B2");
+    assertThat(checks(cluster).allowsEvictingBrokenPods()).isTrue();
+
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "7");
+    assertThat(checks(cluster).allowsEvictingBrokenPods()).as("migrating").isFalse();
+
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    assertThat(checks(cluster.joined("C3")).allowsEvictingBrokenPods())
+        .as("both replicas")
+        .isFalse();
+  }
+
+  private static TestCluster reporting(TestCluster cluster, String statistics) {
+    for (String statistic : statistics.split(" ", -1)) {
+      String[] pair = statistic.split("=", 2);
+      cluster
+          .podNames()
+          .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/" + pair[0], pair[1]));
+    }
+    return cluster;
+  }
+
+  private static boolean isSafe(TestCluster cluster, DisruptionRequest request) {
+    return DisruptionGuard.check(
+            cluster.observed(), cluster.operatorState(), request, cluster.now())
+        instanceof SafetyResult.Safe;
+  }
+
+  private static EvictionChecks checks(TestCluster cluster) {
+    return new EvictionChecks(cluster.observed(), cluster.context().operatorState(), cluster.now());
+  }
+}

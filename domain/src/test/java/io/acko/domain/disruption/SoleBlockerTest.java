@@ -1,0 +1,223 @@
+package io.acko.domain.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.RestartReason;
+import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StorageSnapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Situations in which exactly one check blocks a disruption. {@link SafetyCheckMutationTest}
+ * requires one for every check, here or in another test of this package.
+ */
+class SoleBlockerTest {
+  private static final String TARGET = "demo-0-2";
+  private static final String OTHER = "demo-0-1";
+  private static final DisruptionRequest RESTART =
+      DisruptionRequest.restart(List.of(TARGET), RestartReason.CONFIG_CHANGED);
+  private static final DisruptionRequest REPAIR =
+      DisruptionRequest.repair(TARGET, RestartReason.CONFIG_CHANGED);
+  private static final DisruptionRequest REPLACE_LOST_POD =
+      DisruptionRequest.repair(TARGET, RestartReason.NODE_LOST);
+
+  @Test
+  void restartWaitsForJoiningPod() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(TestCluster.changed(cluster.spec())).pod(OTHER).joining();
+
+    assertBlockedOnlyBy(SafetyCheck.OTHER_PODS_READY, cluster, RESTART);
+  }
+
+  @Test
+  void restartWaitsForSidecarOfUpdatedPod() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod(OTHER).withUnreadySidecar();
+
+    assertBlockedOnlyBy(SafetyCheck.UPDATED_PODS_READY, cluster, RESTART);
+  }
+
+  @Test
+  void restartWaitsUntilScaledDownPodIsGone() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.addPod("demo-0-3", 0, TestCluster.KEY).server(ServerContainerState.ENDED).terminating();
+
+    assertBlockedOnlyBy(SafetyCheck.REMOVED_PODS_GONE, cluster, RESTART);
+  }
+
+  @Test
+  void restartWaitsUntilNodesNoticeReplacedPod() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.addPod(OTHER, 0, TestCluster.KEY);
+
+    assertBlockedOnlyBy(SafetyCheck.KEY_CHANGED, cluster, RESTART);
+  }
+
+  @Test
+  void secondRestartWaitsForCanaryApproval() {
+    TestCluster cluster = stable(Clusters.spec(3), "{lifecycle: {canary: true}}");
+    cluster.withSpec(TestCluster.changed(cluster.spec())).addPod(OTHER, 0, "5EEE");
+
+    assertBlockedOnlyBy(SafetyCheck.CANARY_APPROVED, cluster.joined("5EEE"), RESTART);
+  }
+
+  @Test
+  void restartThatLeftPodOutdatedIsNotRepeated() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+    ObservedPod pod = cluster.observed().pod(TARGET).orElseThrow();
+    setUpdateRevision(cluster, pod.revision().name().orElseThrow());
+    changeState(
+        cluster,
+        state -> state.withIneffectiveRestarts(new TreeMap<>(Map.of(pod.uid().text(), TARGET))));
+
+    assertBlockedOnlyBy(SafetyCheck.RESTART_EFFECTIVE, cluster, RESTART);
+  }
+
+  /** An orphan is replaced without any check of the other nodes. */
+  @Test
+  void orphanWithDataInEmptyDirIsNotReplaced() {
+    TestCluster cluster =
+        stable(
+            Clusters.persistent(3),
+            "{storage: {volumes: [{name: data, source: {emptyDir: {}},"
+                + " aerospike: {path: /opt/aerospike/data}}]}}");
+    cluster
+        .pod(TARGET)
+        .responses()
+        .set("statistics/cluster_size", "0")
+        .set("statistics/cluster_key", "0")
+        .set("statistics/migrate_allowed", "false");
+
+    assertBlockedOnlyBy(SafetyCheck.NO_EPHEMERAL_DATA, cluster, REPAIR);
+  }
+
+  @Test
+  void isolatedNodeWithRecordsInMemoryIsNotReplaced() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod(TARGET).server(ServerContainerState.RUNNING);
+    cluster.operatorState(DisruptionStateTracker.update(cluster.observed(), cluster.now()));
+    cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
+    for (String pod : cluster.podNames()) {
+      cluster.pod(pod).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
+    }
+    cluster
+        .pod(TARGET)
+        .server(ServerContainerState.READY)
+        .responses()
+        .set("statistics/cluster_size", "1")
+        .set("statistics/cluster_key", "A10E")
+        .set("namespace/test/master_objects", "13");
+
+    assertBlockedOnlyBy(SafetyCheck.ISOLATED_NODE_EMPTY, cluster, REPAIR);
+  }
+
+  @Test
+  void lostPodThatMayWriteToItsPvcIsNotReplaced() {
+    TestCluster cluster = withLostTarget(Clusters.persistent(3));
+
+    assertBlockedOnlyBy(SafetyCheck.VOLUMES_EXCLUSIVE, cluster, REPLACE_LOST_POD);
+  }
+
+  @Test
+  void podLostBeforeItsRecordsWereReplicatedIsNotReplaced() {
+    TestCluster cluster = withLostTarget(Clusters.spec(3));
+    StableClusterSnapshot stable = cluster.operatorState().disruption().lastStable().orElseThrow();
+    StorageSnapshot singleReplica =
+        new StorageSnapshot(
+            new TreeMap<>(Map.of("test", 1)),
+            stable.storage().containers(),
+            stable.storage().pvcs());
+    changeState(cluster, state -> state.withStable(stable.withStorage(singleReplica)));
+
+    assertBlockedOnlyBy(SafetyCheck.WAS_REPLICATED, cluster, REPLACE_LOST_POD);
+  }
+
+  @Test
+  void singleNodeBesideIgnoredPodDoesNotHibernate() {
+    TestCluster cluster =
+        stable(Clusters.persistent(2), "{rackConfig: {racks: [{id: 1}], maxIgnorablePods: 1}}");
+    cluster.pod("demo-1-1").server(ServerContainerState.ABSENT);
+    cluster.joined("5EEE");
+
+    assertBlockedOnlyBy(SafetyCheck.MIN_TWO_NODES, cluster, hibernation(cluster));
+  }
+
+  @Test
+  void recordsInMemoryBlockHibernation() {
+    TestCluster cluster = TestCluster.stable(3);
+
+    assertBlockedOnlyBy(SafetyCheck.DATA_PERSISTED, cluster, hibernation(cluster));
+  }
+
+  @Test
+  void metadataOutsidePvcBlocksHibernation() {
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3));
+    cluster.pod(OTHER).mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));
+
+    assertBlockedOnlyBy(SafetyCheck.METADATA_PERSISTED, cluster, hibernation(cluster));
+  }
+
+  @Test
+  void orderedPodCreationBlocksHibernation() {
+    TestCluster cluster =
+        stable(Clusters.persistent(2), "{podSpec: {podManagementPolicy: OrderedReady}}");
+
+    assertBlockedOnlyBy(SafetyCheck.RESUMABLE, cluster, hibernation(cluster));
+  }
+
+  private static void assertBlockedOnlyBy(
+      SafetyCheck check, TestCluster cluster, DisruptionRequest request) {
+    SafetyResult result =
+        DisruptionGuard.check(cluster.observed(), cluster.operatorState(), request, cluster.now());
+    assertThat(result)
+        .isInstanceOfSatisfying(
+            SafetyResult.Unsafe.class,
+            unsafe ->
+                assertThat(unsafe.blockers())
+                    .extracting(FailedSafetyCheck::check)
+                    .containsOnly(check));
+  }
+
+  private static DisruptionRequest hibernation(TestCluster cluster) {
+    return DisruptionRequest.hibernate(cluster.podNames());
+  }
+
+  private static TestCluster stable(ClusterSpec spec, String overlay) {
+    return TestCluster.stable(ClusterSpec.read(spec.document().overlaidBy(Doc.of(overlay))));
+  }
+
+  private static TestCluster withLostTarget(ClusterSpec spec) {
+    TestCluster cluster = stable(spec, "{lifecycle: {replaceLostPodsAfter: 5m}}").withPvcs();
+    cluster.pod(TARGET).on("c").server(ServerContainerState.UNKNOWN);
+    Degradation.node(cluster.joined("5EEE"), KubernetesNodeHealth.State.UNREACHABLE, cluster.now());
+    return cluster.later(Duration.ofMinutes(10));
+  }
+
+  private static void changeState(TestCluster cluster, UnaryOperator<DisruptionState> change) {
+    cluster.operatorState(cluster.operatorState().withDisruption(change));
+  }
+
+  private static void setUpdateRevision(TestCluster cluster, String revision) {
+    ObservedObject set = RackTopology.of(cluster.observed()).statefulSets().getFirst().object();
+    JsonObject body = set.body().with("status", JsonObject.of("updateRevision", revision));
+    cluster.withObject(
+        new ObservedObject(set.ref(), set.uid(), set.version(), set.owner(), false, body));
+  }
+}
