@@ -237,11 +237,17 @@ class StaleCacheGuardTest {
             JsonArray.of(
                 JsonObject.build().put("id", 1).build(), JsonObject.build().put("id", 2).build()));
     ClusterSpec spec = ClusterSpec.read(TestCluster.spec(8).document().with("rackConfig", racks));
-    ObservedCluster view =
+    ObservedCluster before =
         TestCluster.stable(spec).replicas("demo-2", 3).without("demo-2-3").observed();
+    // The new seeds would need the uncached read too.
+    ObservedCluster view =
+        Clusters.after(
+            before,
+            reconciliation.plan(before, world.now()).plan().steps().stream()
+                .filter(step -> step.target().kind() == ObjectKind.CONFIG_MAP)
+                .toList());
     List<WriteStep> steps = reconciliation.plan(view, world.now()).plan().steps();
     assertThat(steps)
-        .filteredOn(step -> step.target().kind() != ObjectKind.CONFIG_MAP)
         .noneMatch(WriteStep::requiresFreshRead)
         .anyMatch(step -> step.target().name().equals("demo-2"));
     latest = _ -> new Read(ObservedResourceVersions.NONE);

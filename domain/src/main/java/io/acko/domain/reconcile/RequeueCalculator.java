@@ -299,14 +299,16 @@ final class RequeueCalculator {
         status
             .migration()
             .filter(MigrationStatus::inProgress)
-            .map(migration -> Duration.between(migration.lastChecked(), now).dividedBy(8))
-            .or(
-                () ->
-                    status
-                        .lastReconcileTime()
-                        .map(written -> Duration.between(written, now).dividedBy(4)))
+            .map(migration -> partOfAge(migration.lastChecked(), now, 8))
+            .or(() -> status.lastReconcileTime().map(written -> partOfAge(written, now, 4)))
             .orElse(delays.pollInterval());
     return clamped(interval, delays);
+  }
+
+  /** A time in the future was written before the clock was set back, and is awaited in one step. */
+  private static Duration partOfAge(Instant time, Instant now, int parts) {
+    Duration age = Duration.between(time, now);
+    return age.isNegative() ? age.negated() : age.dividedBy(parts);
   }
 
   /** Returns when the first backoff of a write or the first {@code Retry-After} ends. */

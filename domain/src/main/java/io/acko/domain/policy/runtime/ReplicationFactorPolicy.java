@@ -52,9 +52,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       return waiting(unknown);
     }
     if (!others.isEmpty()) {
-      return lackOfRoom(context)
-          .filter(_ -> changes)
-          .orElseGet(() -> setFactors(context, servers, others));
+      return lackOfRoom(context).orElseGet(() -> setFactors(context, servers, others));
     }
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
   }

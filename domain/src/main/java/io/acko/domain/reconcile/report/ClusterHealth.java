@@ -83,7 +83,7 @@ record ClusterHealth(
         dynamic,
         revisions.pending(),
         revisions.unobserved().stream().findFirst(),
-        RackTopology.of(observed).statefulSets().stream().mapToInt(RackStatefulSet::surplus).sum(),
+        surplus(observed),
         removedRackResources(observed),
         configPending(observed, requested),
         all ? agreedSize(nodes) : Optional.empty(),
@@ -97,6 +97,17 @@ record ClusterHealth(
     return observed.resource().lifecycle().isHibernated()
         && observed.pods().isEmpty()
         && RackTopology.of(observed).pods().isEmpty();
+  }
+
+  /** Includes the servers that still run although their StatefulSet has shrunk. */
+  private static int surplus(ObservedCluster observed) {
+    RackTopology topology = RackTopology.of(observed);
+    long scaledDown =
+        observed.startedServers().stream()
+            .filter(server -> topology.forPod(server.pod()).isEmpty())
+            .count();
+    return (int) scaledDown
+        + topology.statefulSets().stream().mapToInt(RackStatefulSet::surplus).sum();
   }
 
   boolean rejectsWrites() {

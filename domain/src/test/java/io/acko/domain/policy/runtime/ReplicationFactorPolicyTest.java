@@ -8,8 +8,10 @@ import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
@@ -218,5 +220,25 @@ class ReplicationFactorPolicyTest {
                     .set("namespace/test/effective_replication_factor", "3"));
     assertThat(steps(cluster.later(Duration.ofSeconds(6))))
         .noneMatch(WriteStep.SendInfoCommands.class::isInstance);
+  }
+
+  @Test
+  void checksTheRoomWithoutAConfigMap() {
+    TestCluster cluster =
+        changing().withoutObject(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config"));
+    cluster
+        .podNames()
+        .forEach(
+            pod ->
+                cluster
+                    .pod(pod)
+                    .responses()
+                    .set("namespace/test/data_total_bytes", "1000")
+                    .set("namespace/test/data_used_bytes", "600"));
+
+    assertThat(new ReplicationFactorPolicy().evaluate(cluster.context()))
+        .isInstanceOfSatisfying(
+            PolicyResult.Wait.class,
+            wait -> assertThat(wait.reason().reason()).isEqualTo("InsufficientCapacity"));
   }
 }

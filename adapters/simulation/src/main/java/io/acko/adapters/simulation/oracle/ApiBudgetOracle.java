@@ -20,6 +20,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -234,14 +235,16 @@ public final class ApiBudgetOracle implements Oracle {
 
   /** The parts of the resource that the user controls. */
   private record UserInput(
-      long generation, boolean deleting, SortedMap<String, String> annotations) {
+      Uid uid, long generation, boolean deleting, SortedMap<String, String> annotations) {
     static UserInput in(ClusterResource resource) {
-      return new UserInput(resource.generation(), resource.deleting(), resource.annotations());
+      return new UserInput(
+          resource.uid(), resource.generation(), resource.deleting(), resource.annotations());
     }
 
     /** Removing an annotation does not count, since the operator does that itself. */
     boolean differsFrom(UserInput before) {
-      return generation != before.generation
+      return !uid.equals(before.uid)
+          || generation != before.generation
           || deleting != before.deleting
           || !before.annotations.entrySet().containsAll(annotations.entrySet());
     }

@@ -23,10 +23,10 @@ import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Compares the cluster with the client's history each time that the servers form one complete
@@ -47,6 +47,11 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private final UserConsent consent;
 
   private Optional<Incident> incident = Optional.empty();
+
+  /** The last incident with evictions, until a server has to hold more than it did at its end. */
+  private Optional<Incident> leftFull = Optional.empty();
+
+  private double shareWhenFull;
   private int replicas = 1;
   private int members;
   private boolean lostWrites;
@@ -84,6 +89,11 @@ public final class HistoryOracle implements Oracle, MeshListener {
   /** Returns whether a node has failed or was isolated since the cluster was last complete. */
   boolean hasFault() {
     return incident.filter(Incident::hasFault).isPresent();
+  }
+
+  /** Returns whether records were evicted since the cluster was last complete. */
+  boolean hasEvictions() {
+    return incident.filter(Incident::hasEvictions).isPresent();
   }
 
   /** Returns why this actor may stop a pod that has the last replica of a record, if it may. */
@@ -168,6 +178,16 @@ public final class HistoryOracle implements Oracle, MeshListener {
   @Override
   public void evicted(Server server) {
     incident().add(Fact.RECORDS_EVICTED);
+    leftFull = leftFull.filter(_ -> share(server) <= shareWhenFull);
+  }
+
+  /** Returns the part of all records that the server holds, from 0 to 1. */
+  private static double share(Server server) {
+    return server
+        .nodeNamespace(NAMESPACE)
+        .map(NodeNamespace::partitionTable)
+        .map(table -> (double) table.replicas() / table.members().size())
+        .orElse(0.0);
   }
 
   private void fault(Fact fact) {
@@ -231,20 +251,36 @@ public final class HistoryOracle implements Oracle, MeshListener {
     if (clocksDiffered) {
       ended.add(Fact.CLOCK_SKEW);
     }
-    Set<Exemption> used = EnumSet.noneOf(Exemption.class);
+    Map<Exemption, Instant> used = new EnumMap<>(Exemption.class);
     List<AuditResult.Lost> unexplained = new ArrayList<>();
     for (AuditResult.Lost lost : lost(servers.getFirst())) {
-      ended.explain(lost).ifPresentOrElse(used::add, () -> unexplained.add(lost));
+      Incident cause = cause(ended, lost);
+      cause
+          .explain(lost)
+          .ifPresentOrElse(
+              exemption -> used.put(exemption, cause.start()), () -> unexplained.add(lost));
       client.forget(lost.key());
       lostWrites = true;
     }
-    used.forEach(exemption -> exemptions.use(exemption, ended.start()));
+    used.forEach(exemptions::use);
+    if (ended.hasEvictions() && leftFull.isEmpty()) {
+      leftFull = Optional.of(ended);
+      shareWhenFull = share(servers.getFirst());
+    }
     if (!unexplained.isEmpty()) {
       violations.report(
           this,
           "%d writes were lost after %s, for example %s"
               .formatted(unexplained.size(), ended, unexplained.getFirst()));
     }
+  }
+
+  /** Evictions stop just below the threshold, so the client's next writes start them again. */
+  private Incident cause(Incident ended, AuditResult.Lost lost) {
+    return leftFull
+        .filter(
+            _ -> ended.hasEvictions() && lost.found().isEmpty() && ended.explain(lost).isEmpty())
+        .orElse(ended);
   }
 
   private List<AuditResult.Lost> lost(Server through) {

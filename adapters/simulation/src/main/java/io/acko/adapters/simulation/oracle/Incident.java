@@ -47,6 +47,10 @@ final class Incident {
     stops++;
   }
 
+  boolean hasEvictions() {
+    return facts.contains(Fact.RECORDS_EVICTED);
+  }
+
   boolean hasFault() {
     return facts.contains(Fact.FAILURE) || facts.contains(Fact.ISOLATION);
   }

@@ -88,7 +88,10 @@ public final class OwnershipOracle implements Oracle {
                     .orElse(named.equals(Optional.of(one.key().name()))));
   }
 
-  /** Whether the change adopts a PVC of a former cluster with the same name. */
+  /**
+   * Whether the change adopts a PVC of a former cluster with the same name. No precondition can
+   * ensure that the adopting cluster still exists.
+   */
   private boolean isTakenOver(StoreChange change) {
     Optional<String> former = change.before().label(ObjectNames.CLUSTER_UID_LABEL);
     boolean isHad =
@@ -96,12 +99,16 @@ public final class OwnershipOracle implements Oracle {
             .anyMatch(one -> former.equals(Optional.of(one.uid().text())));
     return !isHad
         && !change.after().terminating()
-        && change.after().label(ObjectNames.CLUSTER_UID_LABEL).isPresent()
         && change
             .before()
             .label(ObjectNames.INSTANCE_LABEL)
             .equals(change.after().label(ObjectNames.INSTANCE_LABEL))
-        && isOfACluster(change.after());
+        && change
+            .after()
+            .label(ObjectNames.CLUSTER_UID_LABEL)
+            .map(Uid::new)
+            .filter(clusters::contains)
+            .isPresent();
   }
 
   private boolean isOwned(StoredObject object) {

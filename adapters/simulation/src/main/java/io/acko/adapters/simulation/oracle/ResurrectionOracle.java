@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -197,7 +198,17 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private boolean canOthersHoldAllReplicas() {
     List<Server> servers = mesh.running();
     return servers.stream()
-        .allMatch(server -> server.setting(NAMESPACE, "replication-factor") < servers.size());
+            .allMatch(server -> server.setting(NAMESPACE, "replication-factor") < servers.size())
+        && servers.stream().noneMatch(server -> wouldFillUp(server, servers.size()));
+  }
+
+  /** Whether the server lacks the room for its part of the records of one other server. */
+  private static boolean wouldFillUp(Server server, int size) {
+    return server
+        .nodeNamespace(NAMESPACE)
+        .map(data -> StorageUsage.of(server, data, data.objects().all() * size / (size - 1)))
+        .filter(usage -> usage.stops() || usage.outOfBlocks())
+        .isPresent();
   }
 
   /** A pod that has had time to become Ready and has not counts as failed. */

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.StoredRecord;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -133,6 +134,11 @@ public final class WipeOracle implements Oracle, MeshListener {
         .filter(other -> other.namespace().equals(NAMESPACE))
         .flatMap(other -> client.currentIn(other).stream())
         .forEach(last::remove);
+    // What the others evicted while this node was away is judged by the HistoryOracle.
+    last.removeIf(
+        key ->
+            history.hasEvictions()
+                && erased.record(key).orElseThrow().expiresAt() != StoredRecord.NEVER);
     if (!last.isEmpty() && history.hasFault() && isolated.contains(podUid(server))) {
       exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
     } else if (!last.isEmpty()) {

@@ -45,6 +45,7 @@ final class HeartbeatGroup {
   /** Handles a node's first heartbeat. */
   void arrived(Server server) {
     if (!server.isRunning()) {
+      offerFreePlace();
       return;
     }
     server.heartbeatGroup(this);
@@ -103,7 +104,11 @@ final class HeartbeatGroup {
           timings.afterDeparture(server) + timings.extraLossDelay(mesh.random(), server, ledBy);
       plan(lastHeartbeat + wait);
     }
-    if (!ignored.isEmpty()) {
+    offerFreePlace();
+  }
+
+  private void offerFreePlace() {
+    if (!ignored.isEmpty() && present.size() < LARGEST) {
       Server next = ignored.removeFirst();
       mesh.after(timings.between(mesh.random(), 1, 150), () -> arrived(next));
     }

@@ -32,12 +32,17 @@ public record StorageUsage(
   private static final int HUNDRED = 100;
 
   public static StorageUsage of(Server server, NodeNamespace nodeNamespace) {
+    return of(server, nodeNamespace, nodeNamespace.objects().all());
+  }
+
+  /** Returns the usage that the namespace would have with this many records on the server. */
+  public static StorageUsage of(Server server, NodeNamespace nodeNamespace, long objects) {
     KeyValues settings =
         server.settings().namespace(nodeNamespace.namespace()).orElseGet(KeyValues::new);
     int files = files(settings);
     int parts = files == 0 ? STRIPES : files;
     long total = total(settings, files);
-    long objects = nodeNamespace.objects().all();
+
     long used = Math.min(total, server.recordBytes() * objects);
     long blocks = Math.max(1, total / parts / BLOCK);
     // The first block holds the header. Memory stripes also store records in it.
