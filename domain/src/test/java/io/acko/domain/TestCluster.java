@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.DisruptionStateTracker;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -686,6 +687,10 @@ public final class TestCluster {
   /** Returns the result of the last reconcile. */
   public ReconcileResult lastResult() {
     return lastResult.orElseThrow();
+  }
+
+  public SafetyContext safety() {
+    return SafetyContext.of(observed(), operatorState(), now);
   }
 
   public ReconcileContext context() {

@@ -2,6 +2,7 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -29,11 +30,11 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
       return new Reading.Unknown<>("it is hibernated or resuming");
     }
     PersistedOperatorState state = observed.resource().status().operatorState();
-    return switch (DisruptionGuard.checkStable(observed, state, now)) {
+    SafetyContext cluster = SafetyContext.of(observed, state, now);
+    return switch (DisruptionGuard.checkStable(cluster)) {
       case SafetyResult.Unsafe(var blockers) ->
           new Reading.Unknown<>(blockers.getFirst().message());
-      case SafetyResult.Safe(String key) ->
-          withAllPartitions(observed, key, DisruptionGuard.ignoredPods(observed, state, now));
+      case SafetyResult.Safe(String key) -> withAllPartitions(observed, key, cluster.ignored());
     };
   }
 

@@ -2,12 +2,9 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.status.PersistedOperatorState;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -155,9 +152,8 @@ public final class CapacityChecks {
    * Describes the nodes that lack the room for a higher replication factor. Only running nodes and
    * their current storage count, because the factor takes effect before the rest of the spec.
    */
-  public static List<String> checkMoreReplicas(
-      ObservedCluster observed, PersistedOperatorState state, Instant now) {
-    SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
+  public static List<String> checkMoreReplicas(SafetyContext context) {
+
     return ReplicationFactors.of(context.spec()).byNamespace().entrySet().stream()
         .flatMap(one -> checkMoreReplicas(context, one.getKey(), one.getValue()))
         .toList();

@@ -35,13 +35,9 @@ public sealed interface DisruptionCheckResult {
 
   /** Runs the safety checks and compares the result with the recorded disruption. */
   static DisruptionCheckResult of(
-      ObservedCluster observed,
-      PersistedOperatorState storedState,
-      DisruptionRequest request,
-      Instant now,
-      ReconcileDelays delays) {
-    SafetyContext context = SafetyContext.of(observed, storedState, request, now);
-    return switch (DisruptionGuard.runChecks(context, SafetyCheckProfile.of(request, context))) {
+      SafetyContext cluster, DisruptionRequest request, ReconcileDelays delays) {
+    SafetyContext context = cluster.with(Effect.of(request, cluster));
+    return switch (DisruptionGuard.check(context)) {
       case SafetyResult.Unsafe(List<FailedSafetyCheck> found) -> new Denied(found);
       case SafetyResult.Safe(String key) ->
           confirm(pending(context, request, key), delay(request.type(), context, delays), context);
@@ -118,8 +114,7 @@ public sealed interface DisruptionCheckResult {
               new DisruptionType.ScaleDown(
                   set, replicas, NamespaceHealthChecks.recordCounts(context));
           case DisruptionType.Restart(var reason, var _) ->
-              new DisruptionType.Restart(
-                  reason, PlannedRefills.plan(context, SafetyCheckProfile.of(request, context)));
+              new DisruptionType.Restart(reason, PlannedRefills.plan(context));
           case DisruptionType.Repair _, DisruptionType.Hibernation _ -> request.type();
         };
     return new CurrentDisruption(

@@ -21,8 +21,7 @@ public final class DisruptionStateTracker {
   /** Returns the stored state, updated with what this observation shows. */
   public static PersistedOperatorState update(ObservedCluster observed, Instant time) {
     PersistedOperatorState stored = observed.resource().status().operatorState();
-    SafetyContext context =
-        SafetyContext.withoutTarget(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
+    SafetyContext context = SafetyContext.of(observed, stored, time.truncatedTo(ChronoUnit.MILLIS));
     PersistedOperatorState updated =
         stored
             .withDisruption(state -> IneffectiveRestarts.track(state, context))

@@ -1,13 +1,10 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +28,8 @@ public final class EvictionChecks {
 
   private final SafetyContext context;
 
-  public EvictionChecks(ObservedCluster observed, PersistedOperatorState state, Instant now) {
-    this.context = SafetyContext.withoutTarget(observed, state, now);
+  public EvictionChecks(SafetyContext context) {
+    this.context = context;
   }
 
   /** Returns how many members can be evicted together without data loss, from 0 to the limit. */
@@ -69,7 +66,7 @@ public final class EvictionChecks {
               .mapToObj(i -> members.get(i % members.size()))
               .distinct()
               .toList();
-      if (DisruptionGuard.runChecks(context.evicting(pods), SafetyCheckProfile.EVICTION)
+      if (DisruptionGuard.checkEviction(context.evicting(pods))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> failed)) {
         return Optional.of(failed.getFirst().message());
       }
@@ -105,7 +102,8 @@ public final class EvictionChecks {
     if (broken.isEmpty() || hasOtherDisruption(broken)) {
       return false;
     }
-    SafetyContext others = context.evictingBroken(broken);
+    SafetyContext others =
+        context.with(new Effect(broken, Effect.Stops.UNREADY_POD, Effect.Returns.WITH_VOLUMES));
     boolean haveLeft =
         others.nodes().stream()
             .allMatch(node -> node.membership().size().is(others.members().size()));

@@ -125,7 +125,7 @@ final class IncompleteReplicas {
             context,
             name,
             one -> one.storage().hasAtMostWritableBlocks(0) && !one.replicationFactor().is(1));
-    return context.pods().values().stream()
+    return context.observed().pods().stream()
         .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
   }
 

@@ -119,7 +119,7 @@ public final class LostPodChecks {
                     name,
                     replicas.map(String::valueOf).orElse("an unknown number of"),
                     String.join(", ", lost)));
-      } else if (context.isNewNonMember(pod) && replacesPvcs(context, pod)) {
+      } else if (context.facts(pod).isNew() && replacesPvcs(context, pod)) {
         risks.put(
             name,
             "namespace %s may have records only on the PVCs of %s, which was not a member when the cluster was last stable"

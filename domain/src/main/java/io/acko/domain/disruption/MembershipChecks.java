@@ -195,7 +195,10 @@ final class MembershipChecks {
       case ClusterStableResponse.Stable(int size, String stable) ->
           context.sizes().contains(size) && key.equals(Optional.of(stable));
       case ClusterStableResponse.Unstable(String why) ->
-          (context.targetIsDown() || context.ignored().stream().anyMatch(context::isExcessNode))
+          (context.targetIsDown()
+                  || context.ignored().stream()
+                      .anyMatch(
+                          pod -> context.facts(pod).membership() == PodFacts.Membership.REFUSED))
               && why.contains(OTHER_SIZE)
               && wasQueriedWithOtherSize(context);
     };

@@ -121,7 +121,7 @@ final class NamespaceHealthChecks {
    * While the only replica is down, another node accepts an update as a new record. When the pod
    * returns, the version with the higher generation replaces the other (server 8.1.2).
    */
-  static List<String> checkUpdatesKept(SafetyContext context) {
+  private static List<String> checkUpdatesKept(SafetyContext context) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : names(context)) {
       if (NamespacePresence.isInSpec(context, name)
@@ -186,7 +186,7 @@ final class NamespaceHealthChecks {
       // An evicted pod starts from the ConfigMap, which drops a namespace only with consent.
       Optional<String> risk =
           NamespacePresence.isInSpec(context, name)
-                  || context.effect() == SafetyContext.Effect.EVICTION
+                  || context.effect().returns() == Effect.Returns.WITH_VOLUMES
               ? lastReplica(context, name, factor)
               : removedNamespace(context, name);
       risk.ifPresent(text -> risks.put(name, "namespace " + name + text));
@@ -203,9 +203,9 @@ final class NamespaceHealthChecks {
     if (replicas.filter(count -> down.size() < count).isPresent()) {
       return Optional.empty();
     }
-    // With more replicas the wait ends when the other nodes return, so it is not skipped.
+    // With more replicas the wait ends when the other nodes return, unless they are stalled.
     Optional<String> cause =
-        replicas.equals(Optional.of(1))
+        replicas.equals(Optional.of(1)) || context.effect().endsStall()
             ? RestartDataLoss.cause(context, name).map(text -> ", which are lost because " + text)
             : Optional.of("");
     return cause.map(

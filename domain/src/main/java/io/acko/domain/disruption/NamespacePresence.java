@@ -62,7 +62,10 @@ public final class NamespacePresence {
             context,
             context.members().stream().filter(pod -> of(context.observed(), pod).isPresent()));
     return !known.containsAll(
-        hashes(context, context.targets().stream().filter(context::mayHoldRecords)));
+        hashes(
+            context,
+            context.targets().stream()
+                .filter(pod -> context.facts(pod).data() == PodFacts.Data.UNKNOWN)));
   }
 
   private static List<String> hashes(SafetyContext context, Stream<String> pods) {

@@ -33,16 +33,27 @@ final class NodeLossChecks {
   /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */
   static List<String> checkTargetUnhealthy(SafetyContext context) {
     return context.targets().stream()
-        .filter(name -> !context.targetIsDown() || isHealthyMember(context, name))
+        .filter(name -> isHealthyMember(context, name))
         .map(name -> name + " is ready and is not known to have left the cluster")
         .toList();
   }
 
   private static boolean isHealthyMember(SafetyContext context, String name) {
-    return isReady(context, name)
-        && !hasLeft(context, name)
-        && !OrphanNodes.isOrphan(context.observed(), name)
-        && !SafetyContext.blocksNewCluster(context.observed(), context.operatorState(), name);
+    boolean isOutside =
+        switch (context.facts(name).membership()) {
+          case MEMBER -> false;
+          // In a cluster of two, the pod that stayed also looks isolated.
+          case ISOLATED -> hasLeft(context, name) || !isReady(context, name);
+          case NEVER_JOINED, STOPPED, REFUSED, ORPHAN, UNREADY -> true;
+        };
+    return !isOutside
+        && context
+            .pod(name)
+            .filter(
+                pod ->
+                    OrderedPodCreation.blocksNewCluster(
+                        context.observed(), context.operatorState(), pod))
+            .isEmpty();
   }
 
   private static boolean isReady(SafetyContext context, String name) {

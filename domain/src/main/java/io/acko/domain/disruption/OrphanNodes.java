@@ -24,12 +24,15 @@ public final class OrphanNodes {
 
   /** Returns whether the pod is an orphan; false if any required value is unknown. */
   public static boolean isOrphan(ObservedCluster observed, String pod) {
-    boolean alone = RackTopology.of(observed).pods().size() == 1;
+
     return observed
         .node(pod)
         .known()
         .filter(OrphanNodes::hadTimeToJoin)
-        .filter(node -> isOrphan(node) || (!alone && isLeftAlone(node)))
+        .filter(
+            node ->
+                isOrphan(node)
+                    || (isLeftAlone(node) && RackTopology.of(observed).pods().size() != 1))
         .isPresent();
   }
 

@@ -1,6 +1,5 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
@@ -25,12 +24,12 @@ public enum PdbEvictionState {
   BLOCKED;
 
   /** Returns the mode for the observed cluster and its stored state. */
-  public static PdbEvictionState of(
-      ObservedCluster observed, PersistedOperatorState state, Instant now, ReconcileDelays delays) {
-    SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
+  public static PdbEvictionState of(SafetyContext context, ReconcileDelays delays) {
+    PersistedOperatorState state = context.operatorState();
     // The status may have been lost, so a ready server that does not respond may hold records.
     if (context.neverFormed()
-        && observed.servers().stream().noneMatch(server -> context.mayHoldRecords(server.pod()))) {
+        && context.observed().servers().stream()
+            .noneMatch(server -> context.facts(server.pod()).data() == PodFacts.Data.UNKNOWN)) {
       return ALLOWED;
     }
     if (state.disruption().current().isPresent()

@@ -88,15 +88,14 @@ public final class PlannedRefills {
    * Returns the plan for a restart that has passed the safety checks. Those checks also pass if the
    * user accepts downtime or data loss, so the replicas are counted again.
    */
-  static Optional<RefillPlan> plan(SafetyContext context, SafetyCheckProfile profile) {
+  static Optional<RefillPlan> plan(SafetyContext context) {
     List<String> stored = namespaces(context);
     if (stored.isEmpty()) {
       return Optional.empty();
     }
     boolean stable =
-        profile == SafetyCheckProfile.RESTART
+        !context.effect().endsStall()
             && context.targets().size() == 1
-            && !FullNodeRestart.applies(context)
             && stored.stream().allMatch(name -> keepsAllReplicas(context, name))
             && stored.stream().noneMatch(name -> IncompleteReplicas.forbidRefill(context, name));
     return Optional.of(
@@ -123,12 +122,11 @@ public final class PlannedRefills {
   /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
   public static List<String> prevented(ObservedCluster observed, Instant now) {
     ClusterResource resource = observed.resource();
-    SafetyContext all =
-        SafetyContext.withoutTarget(observed, resource.status().operatorState(), now);
+    SafetyContext all = SafetyContext.of(observed, resource.status().operatorState(), now);
     SafetyContext withoutOne = all.evicting(all.members().stream().limit(1).toList());
     // The room is known only if every pod that will exist has reported it.
     Stream<String> withoutRoom =
-        all.pods().values().stream()
+        observed.pods().stream()
             .filter(_ -> all.nodes().size() >= resource.spec().size())
             .flatMap(pod -> namespaces(resource.spec(), resource.names(), pod).stream())
             .filter(name -> !CapacityChecks.canRestoreReplicas(withoutOne, name));
@@ -159,7 +157,7 @@ public final class PlannedRefills {
     ClusterResource resource = context.observed().resource();
     return context
         .targetPods()
-        .filter(_ -> context.effect() == SafetyContext.Effect.RESTART)
+        .filter(_ -> context.effect().returns() == Effect.Returns.AS_SPECIFIED)
         .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
         .flatMap(
             pod ->

@@ -77,7 +77,7 @@ final class PodChecks {
             name ->
                 context.pod(name).isEmpty()
                         && !context.targetsReturn()
-                        && context.isNewNonMember(name)
+                        && context.facts(name).isNew()
                     ? name
                         + " does not exist and its volumes may hold records; let the StatefulSet"
                         + " create it, or delete its PVCs if it never ran"
@@ -106,7 +106,7 @@ final class PodChecks {
   }
 
   private static boolean hasUnusedVolumes(SafetyContext context, String name) {
-    return context.isNewNonMember(name)
+    return context.facts(name).isNew()
         || context
             .pod(name)
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode())
@@ -157,7 +157,7 @@ final class PodChecks {
                       pod ->
                           !pod.equals(name)
                               && context.isIgnorable(pod)
-                              && !context.isEmptySurplus(pod))
+                              && !context.facts(pod).isEmptySurplus())
                   .count();
       if (set.filter(
               one -> context.spec().rackConfig().maxIgnorablePods().of(one.replicas()) >= needed)
@@ -295,7 +295,7 @@ final class PodChecks {
 
   static List<String> checkMinTwoNodes(SafetyContext context) {
     return context.members().size() >= 2
-            || context.ignored().stream().allMatch(context::isEmptySurplus)
+            || context.ignored().stream().allMatch(pod -> context.facts(pod).isEmptySurplus())
         ? List.of()
         : List.of(
             "without "

@@ -1,9 +1,6 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.status.PersistedOperatorState;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +29,10 @@ public final class RecordCountCheck {
    * Returns a message if too many records are missing. Namespaces with a data loss override are
    * skipped.
    */
-  public static Optional<String> missing(
-      SortedMap<String, Long> before,
-      ObservedCluster observed,
-      PersistedOperatorState state,
-      Instant now) {
-    SafetyContext context = SafetyContext.withoutTarget(observed, state, now);
+  public static Optional<String> missing(SortedMap<String, Long> before, SafetyContext context) {
+
     SortedMap<String, Long> after = NamespaceHealthChecks.recordCounts(context);
-    DataLossOverride override = DataLossOverride.of(observed.resource());
+    DataLossOverride override = context.dataLossOverride();
     List<String> missing = new ArrayList<>();
     for (Map.Entry<String, Long> namespace : before.entrySet()) {
       long had = namespace.getValue();

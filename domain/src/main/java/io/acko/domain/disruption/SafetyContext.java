@@ -25,156 +25,88 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The input of the safety checks.
+ * The cluster as the safety checks see it: one observation, the stored history and the facts about
+ * each pod. {@link #with} adds the effect to judge, without classifying the pods again.
  *
- * @param targets the pods to disrupt; empty when only stability is checked
- * @param targetIsDown whether the target is unhealthy and so excluded from the members
- * @param effect what happens to the targets
  * @param ignored pods that never started and are excluded from the checks
  * @param members the pods that must form one cluster
  * @param nodes the info responses of the members that responded
  */
-record SafetyContext(
+public record SafetyContext(
     ObservedCluster observed,
     PersistedOperatorState operatorState,
+    Instant now,
     RackTopology topology,
     PodRevisionComparison revisions,
-    Map<String, ObservedPod> pods,
-    List<String> targets,
-    boolean targetIsDown,
+    Map<String, PodFacts> pods,
     Effect effect,
     Set<String> ignored,
     List<String> members,
-    List<AerospikeNodeInfo> nodes,
-    Instant now) {
+    List<AerospikeNodeInfo> nodes) {
 
-  /** What happens to the targets. */
-  enum Effect {
-    /** They are created again, and refilled if the spec requests that. */
-    RESTART,
-    /** They are created again with their storage. */
-    EVICTION,
-    /** They do not return. */
-    REMOVAL
+  /** Classifies the pods of an observation. */
+  public static SafetyContext of(
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
+    RackTopology topology = RackTopology.of(observed);
+    PodClassifier classifier = new PodClassifier(observed, state.disruption(), topology);
+    Map<String, PodFacts> pods = new TreeMap<>();
+    topology.pods().forEach(pod -> pods.put(pod, classifier.classify(pod)));
+    return new SafetyContext(
+            observed,
+            state,
+            now,
+            topology,
+            PodRevisionComparison.of(observed),
+            pods,
+            Effect.NONE,
+            Set.of(),
+            List.of(),
+            List.of())
+        .with(Effect.NONE);
   }
 
-  static SafetyContext withoutTarget(
-      ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
-    return of(observed, storedState, List.of(), false, Effect.RESTART, now);
-  }
-
-  static SafetyContext of(
-      ObservedCluster observed,
-      PersistedOperatorState storedState,
-      DisruptionRequest request,
-      Instant now) {
-    DisruptionType type = request.type();
-    boolean targetIsDown =
-        switch (type) {
-          case DisruptionType.Restart _, DisruptionType.Hibernation _ -> false;
-          case DisruptionType.Repair _ ->
-              type.replacesLostPod()
-                  || !isReady(observed, request.pod())
-                  || SplitBrainNodes.isIsolated(observed, request.pod())
-                  || OrphanNodes.isOrphan(observed, request.pod())
-                  || blocksNewCluster(observed, storedState, request.pod());
-          case DisruptionType.ScaleDown _ -> !isReady(observed, request.pod());
-        };
-    // Hibernation has no single target: every node must pass the checks.
-    List<String> targets = type instanceof DisruptionType.Hibernation ? List.of() : request.pods();
-    Effect effect = type instanceof DisruptionType.ScaleDown ? Effect.REMOVAL : Effect.RESTART;
-    return of(observed, storedState, targets, targetIsDown, effect, now);
+  /** Returns the same cluster with an effect to judge. */
+  SafetyContext with(Effect next) {
+    Set<String> absent = ignorable(next.pods());
+    List<String> expected =
+        topology.pods().stream()
+            .filter(pod -> !absent.contains(pod))
+            .filter(pod -> next.stops() == Effect.Stops.MEMBER || !next.pods().contains(pod))
+            .toList();
+    List<AerospikeNodeInfo> responses =
+        expected.stream().flatMap(pod -> node(pod).known().stream()).toList();
+    return new SafetyContext(
+        observed, operatorState, now, topology, revisions, pods, next, absent, expected, responses);
   }
 
   /** Returns the context for the eviction of these members. */
   SafetyContext evicting(List<String> evicted) {
-    return new SafetyContext(
-        observed,
-        operatorState,
-        topology,
-        revisions,
-        pods,
-        evicted,
-        false,
-        Effect.EVICTION,
-        ignored,
-        members,
-        nodes,
-        now);
+    return with(new Effect(evicted, Effect.Stops.MEMBER, Effect.Returns.WITH_VOLUMES));
   }
 
-  /** Returns the context for the eviction of these pods, which serve no client. */
-  SafetyContext evictingBroken(List<String> evicted) {
-    return of(observed, operatorState, evicted, true, Effect.EVICTION, now);
+  /** Returns the facts about a pod, also about one that its StatefulSet no longer includes. */
+  public PodFacts facts(String pod) {
+    PodFacts known = pods.get(pod);
+    return known != null
+        ? known
+        : new PodClassifier(observed, operatorState.disruption(), topology).classify(pod);
   }
 
-  /** Returns whether the targets are created again. */
+  List<String> targets() {
+    return effect.pods();
+  }
+
+  /** Returns whether the target is unhealthy, and so is not among the members. */
+  boolean targetIsDown() {
+    return effect.stops() != Effect.Stops.MEMBER && !targets().isEmpty();
+  }
+
   boolean targetsReturn() {
-    return effect != Effect.REMOVAL;
+    return effect.returns() != Effect.Returns.NEVER;
   }
 
-  static boolean blocksNewCluster(
-      ObservedCluster observed, PersistedOperatorState state, String name) {
-    return observed
-        .pod(name)
-        .filter(pod -> OrderedPodCreation.blocksNewCluster(observed, state, pod))
-        .isPresent();
-  }
-
-  private static boolean isReady(ObservedCluster observed, String name) {
-    return observed.pod(name).filter(pod -> pod.server().isServing()).isPresent();
-  }
-
-  private static SafetyContext of(
-      ObservedCluster observed,
-      PersistedOperatorState storedState,
-      List<String> targets,
-      boolean targetIsDown,
-      Effect effect,
-      Instant now) {
-    Map<String, ObservedPod> pods = new TreeMap<>();
-    observed.pods().forEach(pod -> pods.put(pod.name(), pod));
-    RackTopology topology = RackTopology.of(observed);
-    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
-    List<String> expected = topology.pods();
-    SafetyContext unfiltered =
-        new SafetyContext(
-            observed,
-            storedState,
-            topology,
-            revisions,
-            pods,
-            targets,
-            targetIsDown,
-            effect,
-            Set.of(),
-            expected,
-            List.of(),
-            now);
-    Set<String> ignored = unfiltered.ignorable();
-    List<String> members =
-        expected.stream()
-            .filter(pod -> !ignored.contains(pod) && !(targetIsDown && targets.contains(pod)))
-            .toList();
-    return new SafetyContext(
-        observed,
-        storedState,
-        topology,
-        revisions,
-        pods,
-        targets,
-        targetIsDown,
-        effect,
-        ignored,
-        members,
-        members.stream().flatMap(pod -> observed.node(pod).known().stream()).toList(),
-        now);
-  }
-
-  private static ServerContainerState server(Map<String, ObservedPod> pods, String name) {
-    return Optional.ofNullable(pods.get(name))
-        .map(ObservedPod::server)
-        .orElse(ServerContainerState.ABSENT);
+  boolean isServing(String name) {
+    return pod(name).filter(pod -> pod.server().isServing()).isPresent();
   }
 
   /**
@@ -182,21 +114,21 @@ record SafetyContext(
    * data are ignored without that limit, or each would block the removal of the others. Pods that
    * will stay are subject to it, because scale-up comes before scale-down.
    */
-  private Set<String> ignorable() {
+  private Set<String> ignorable(List<String> targets) {
     Set<String> ignorable = new TreeSet<>();
     topology.pods().stream()
-        .filter(pod -> !targets.contains(pod) && isEmptySurplus(pod))
+        .filter(pod -> !targets.contains(pod) && facts(pod).isEmptySurplus())
         .forEach(ignorable::add);
     for (RackStatefulSet set : topology.statefulSets()) {
       set.pods().stream()
-          .filter(pod -> !targets.contains(pod) && !isEmptySurplus(pod) && isIgnorable(pod))
+          .filter(pod -> !targets.contains(pod) && !facts(pod).isEmptySurplus() && isIgnorable(pod))
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
     // These pods hold no data, and cannot exist before an earlier pod is restarted.
-    pods.values().stream()
+    observed.pods().stream()
         .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
-        .filter(pod -> !targets.contains(pod) && isNewNonMember(pod))
+        .filter(pod -> !targets.contains(pod) && facts(pod).isNew())
         .forEach(ignorable::add);
     return ignorable;
   }
@@ -231,62 +163,18 @@ record SafetyContext(
         && topology.forPod(name).filter(set -> set.lastPod().equals(name)).isPresent();
   }
 
-  /** Returns whether a scale-down will remove the pod and lose no data with it. */
-  boolean isEmptySurplus(String name) {
-    return topology.isSurplus(name) && holdsNoData(name);
-  }
-
-  /**
-   * Returns whether the pod never joined, or runs no server and has no volume with records. The
-   * loss of a member must be recorded, so that the checks wait until the other nodes have noticed
-   * it.
-   */
-  boolean holdsNoData(String name) {
-    boolean absent = server(pods, name) == ServerContainerState.ABSENT;
-    // A cluster that was created too large has no stable snapshot.
-    boolean isNew =
-        isNewNonMember(name) || (absent && operatorState.disruption().lastStable().isEmpty());
-    return isExcessNode(name)
-        || (isNew && !PodHistory.mayHaveStoredRecords(this, name))
-        || (absent
-            && operatorState.disruption().lostNodes().containsKey(name)
-            && EphemeralStorageCheck.hasNoPersistentData(observed, topology, name));
-  }
-
-  /**
-   * Returns whether the pod never started and is not in the last stable snapshot, or runs an empty
-   * node that a full cluster does not admit. An earlier pod with this name may have joined.
-   */
-  boolean isNewNonMember(String name) {
-    if (isExcessNode(name)) {
-      return true;
-    }
-    return server(pods, name) == ServerContainerState.ABSENT
-        && operatorState
-            .disruption()
-            .lastStable()
-            .filter(stable -> !stable.pods().containsKey(name))
-            .isPresent();
-  }
-
-  /** Returns whether the pod runs an empty node that a full cluster does not admit. */
-  boolean isExcessNode(String name) {
-    return server(pods, name) == ServerContainerState.RUNNING
-        && OrphanNodes.isEmptyExcessNode(observed, name);
-  }
-
   /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */
   boolean hasLostVolume(String name) {
     return pod(name).filter(pod -> LostLocalPvcs.block(observed, pod)).isPresent();
   }
 
   Optional<ObservedPod> pod(String name) {
-    return Optional.ofNullable(pods.get(name));
+    return observed.pod(name);
   }
 
   /** Returns the targets that exist. */
   Stream<ObservedPod> targetPods() {
-    return targets.stream().flatMap(name -> pod(name).stream());
+    return targets().stream().flatMap(name -> pod(name).stream());
   }
 
   /** Returns the UIDs of those of the pods that exist, by name. */
@@ -311,16 +199,8 @@ record SafetyContext(
         && NamespaceHealthChecks.recordCounts(this).values().stream().allMatch(count -> count == 0);
   }
 
-  /**
-   * Returns whether the server may be running but did not report its data. Clients can reach a
-   * server whose probe fails, even before the other nodes have started.
-   */
-  boolean mayHoldRecords(String name) {
-    return !server(pods, name).isKnownToBeDown() && node(name).known().isEmpty();
-  }
-
   /** Returns whether the user accepts data loss in every configured namespace. */
-  boolean allowsTotalDataLoss() {
+  public boolean allowsTotalDataLoss() {
     List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
     return !names.isEmpty() && names.stream().allMatch(dataLossOverride()::covers);
   }
@@ -348,7 +228,7 @@ record SafetyContext(
    */
   Set<Integer> sizes() {
     int size = members.size();
-    boolean mayBeIn = targetIsDown && targets.stream().noneMatch(pod -> isReady(observed, pod));
+    boolean mayBeIn = targetIsDown() && targets().stream().noneMatch(this::isServing);
     return mayBeIn ? Set.of(size, size + 1) : Set.of(size);
   }
 }

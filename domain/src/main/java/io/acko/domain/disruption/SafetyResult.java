@@ -8,7 +8,7 @@ public sealed interface SafetyResult {
   /**
    * All checks passed.
    *
-   * @param clusterKey the key that all nodes reported; empty if the profile queries no nodes
+   * @param clusterKey the key that all nodes reported; empty if the effect needs no reading
    */
   record Safe(String clusterKey) implements SafetyResult {}
 

@@ -11,12 +11,12 @@ import java.util.Optional;
  * Detects a ready pod that is in a different Aerospike cluster than all the others, for example
  * after a change of the cluster name or a port.
  */
-public final class SplitBrainNodes {
+final class SplitBrainNodes {
 
   private SplitBrainNodes() {}
 
   /** Returns whether the pod is in a separate cluster; false if any cluster key is unknown. */
-  public static boolean isIsolated(ObservedCluster observed, String pod) {
+  static boolean isIsolated(ObservedCluster observed, String pod) {
     List<Optional<String>> others =
         observed.servers().stream()
             .map(AerospikeEndpoint::pod)
@@ -35,7 +35,7 @@ public final class SplitBrainNodes {
   static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
     ObservedCluster observed = context.observed();
     return context.targets().stream()
-        .filter(pod -> isIsolated(observed, pod) && !OrphanNodes.isOrphan(observed, pod))
+        .filter(pod -> context.facts(pod).membership() == PodFacts.Membership.ISOLATED)
         .flatMap(
             pod ->
                 NonPersistentNamespaces.namespaces(context.spec(), observed.resource().names())

@@ -2,21 +2,25 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterStableResponse;
-import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Detects a cluster whose nodes joined with different replication factors.
+ * Detects migrations that only a restart can resume, so that waiting for a stable cluster would
+ * block the cure. Server 8.1.2 has two causes:
  *
- * <p>The nodes keep serving with their old partition maps, but never migrate. Making the factors
- * equal does not help, and {@code recluster} is rejected. The stall ends only when a member leaves
- * (server 8.1.2).
+ * <ul>
+ *   <li>Nodes that joined with different replication factors keep their old partition maps until a
+ *       member leaves. Making the factors equal does not help, and {@code recluster} is rejected.
+ *   <li>A node without free blocks acknowledges no migrated records until it restarts with more.
+ * </ul>
  */
 public final class StalledMigrations {
   /**
@@ -32,19 +36,44 @@ public final class StalledMigrations {
           + "stable. Otherwise run kubectl delete pod on one pod, which loses the "
           + "in-memory data that only this pod holds";
 
+  /** How long the partitions that remain for a full node must stay the same. */
+  private static final Duration NO_PROGRESS = Duration.ofSeconds(30);
+
   private StalledMigrations() {}
+
+  /** Returns whether every member serves, and only the restart of these pods can end a stall. */
+  static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
+    DisruptionState state = context.operatorState().disruption();
+    return (isStalledWithAllReplicas(context) || awaitsFreeBlocks(context, pods))
+        && context.members().stream()
+            .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent())
+        && state.scaleDown().isEmpty();
+  }
+
+  /** The pods may hold the only replica of some records, so all data has to be on PVCs. */
+  private static boolean awaitsFreeBlocks(SafetyContext context, List<String> pods) {
+    long remaining =
+        context.nodes().stream()
+            .mapToLong(node -> node.migrations().partitionsRemaining().known().orElse(0L))
+            .sum();
+    Optional<MigrationStatus> stored = context.observed().resource().status().migration();
+    return remaining > 0
+        && stored
+            .filter(before -> before.remainingPartitions() == remaining)
+            .filter(before -> !before.lastChecked().plus(NO_PROGRESS).isAfter(context.now()))
+            .isPresent()
+        && MembershipChecks.rebalanced(context).isEmpty()
+        && context.operatorState().disruption().scaleDownRollback().isEmpty()
+        && pods.stream().allMatch(pod -> StopWritesCheck.getsFreeBlocks(context, pod))
+        && StopWritesCheck.lostInRestart(context).isEmpty();
+  }
 
   /**
    * Returns whether a stalled cluster is known to hold every replica: it has the last stable
    * cluster key and no process has restarted since. A restart is then as safe as in a stable
    * cluster.
    */
-  public static boolean isStalledWithAllReplicas(
-      ObservedCluster observed, PersistedOperatorState state, Instant now) {
-    return isStalledWithAllReplicas(SafetyContext.withoutTarget(observed, state, now));
-  }
-
-  static boolean isStalledWithAllReplicas(SafetyContext context) {
+  public static boolean isStalledWithAllReplicas(SafetyContext context) {
     return context.members().size() > 1
         && isStalled(context)
         && all(
@@ -56,6 +85,7 @@ public final class StalledMigrations {
                     .filter(StalledMigrations::isUnstable)
                     .isPresent())
         && all(context, node -> node.migrations().partitionGeneration().map(n -> n >= 0).is(true))
+        && MembershipChecks.migrations(context).isEmpty()
         && matchesLastStable(context);
   }
 

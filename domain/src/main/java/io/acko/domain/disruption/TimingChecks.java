@@ -18,28 +18,6 @@ final class TimingChecks {
         : List.of("status.observedGeneration is behind metadata.generation");
   }
 
-  static List<String> paused(SafetyContext context) {
-    List<String> failures = new ArrayList<>();
-    if (context.spec().paused()) {
-      failures.add("reconciliation is paused; set spec.paused to false to continue");
-    }
-    if (context.observed().resource().deleting()) {
-      failures.add("the cluster is being deleted");
-    }
-    return failures;
-  }
-
-  static List<String> maintenance(SafetyContext context) {
-    return context.spec().isMaintenanceTime(context.now())
-        ? List.of()
-        : List.of(
-            context
-                .spec()
-                .nextMaintenance(context.now())
-                .map(next -> "the next maintenance window opens at " + next)
-                .orElse("spec.maintenanceWindows has no valid window"));
-  }
-
   static List<String> checkNoOtherDisruption(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     context

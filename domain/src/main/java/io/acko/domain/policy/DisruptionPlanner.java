@@ -57,8 +57,7 @@ public final class DisruptionPlanner {
       DisruptionRequest request,
       String description,
       List<WriteStep> steps) {
-    return switch (DisruptionCheckResult.of(
-        context.observed(), context.operatorState(), request, context.now(), context.delays())) {
+    return switch (DisruptionCheckResult.of(context.safety(), request, context.delays())) {
       case DisruptionCheckResult.Granted _ -> start(context, request, steps);
       case DisruptionCheckResult.AwaitingConfirmation(
               PersistedOperatorState recorded,

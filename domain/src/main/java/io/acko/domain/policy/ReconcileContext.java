@@ -4,6 +4,7 @@ import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -31,18 +32,13 @@ import java.util.Optional;
 /**
  * The input of a {@link ReconcilePolicy}.
  *
- * @param operatorState the stored operator state, updated with this observation
+ * @param safety the observation, with the stored operator state updated from it
  * @param cache the results of expensive computations
  * @param specUnverified whether the spec is not in effect and no valid one is recorded to replace
  *     it
  */
 public record ReconcileContext(
-    ObservedCluster observed,
-    PersistedOperatorState operatorState,
-    Instant now,
-    ReconcileDelays delays,
-    ComputationCache cache,
-    boolean specUnverified) {
+    SafetyContext safety, ReconcileDelays delays, ComputationCache cache, boolean specUnverified) {
 
   /** Creates a context with the default delays. */
   public ReconcileContext(ObservedCluster observed, Instant now) {
@@ -53,9 +49,10 @@ public record ReconcileContext(
   public ReconcileContext(
       ObservedCluster observed, Instant now, ReconcileDelays delays, ComputationCache cache) {
     this(
-        observed,
-        OperationProgress.update(DisruptionStateTracker.update(observed, now), observed, now),
-        now,
+        SafetyContext.of(
+            observed,
+            OperationProgress.update(DisruptionStateTracker.update(observed, now), observed, now),
+            now),
         delays,
         cache,
         /* specUnverified= */ false);
@@ -64,9 +61,8 @@ public record ReconcileContext(
   /** Returns the context for protective policies while the current spec is not in effect. */
   public ReconcileContext withLastValidSpec() {
     return resource().status().lastValidSpec().isPresent()
-        ? new ReconcileContext(observed.withLastValidSpec(), now, delays, cache)
-        : new ReconcileContext(
-            observed, operatorState, now, delays, cache, /* specUnverified= */ true);
+        ? new ReconcileContext(observed().withLastValidSpec(), now(), delays, cache)
+        : new ReconcileContext(safety, delays, cache, /* specUnverified= */ true);
   }
 
   /**
@@ -84,9 +80,7 @@ public record ReconcileContext(
             .map(
                 applied ->
                     new ReconcileContext(
-                        observed.withResource(applied),
-                        operatorState,
-                        now,
+                        SafetyContext.of(observed().withResource(applied), operatorState(), now()),
                         delays,
                         cache,
                         /* specUnverified= */ false));
@@ -106,11 +100,23 @@ public record ReconcileContext(
 
   /** Returns the pending dynamic configuration change, if there is one. */
   public Optional<DynamicConfigPlan> dynamicConfigPlan() {
-    return DynamicConfigPlan.of(observed);
+    return DynamicConfigPlan.of(observed());
+  }
+
+  public ObservedCluster observed() {
+    return safety.observed();
+  }
+
+  public PersistedOperatorState operatorState() {
+    return safety.operatorState();
+  }
+
+  public Instant now() {
+    return safety.now();
   }
 
   public ClusterResource resource() {
-    return observed.resource();
+    return observed().resource();
   }
 
   public ClusterSpec spec() {
@@ -119,24 +125,24 @@ public record ReconcileContext(
 
   /** Returns the StatefulSets of the cluster. */
   public RackTopology topology() {
-    return RackTopology.of(observed);
+    return safety.topology();
   }
 
   /** Returns the PVCs of the cluster. */
   public ClusterPvcs pvcs() {
-    return ClusterPvcs.of(observed);
+    return ClusterPvcs.of(observed());
   }
 
   /** Returns whether the cluster is known to be stable. */
   public boolean isStable() {
-    return DisruptionGuard.checkStable(observed, operatorState, now) instanceof SafetyResult.Safe;
+    return DisruptionGuard.checkStable(safety) instanceof SafetyResult.Safe;
   }
 
   /**
    * Returns whether the cluster is hibernating or hibernated, so that no node needs to be queried.
    */
   public boolean isHibernating() {
-    return HibernationProgress.hasStarted(observed);
+    return HibernationProgress.hasStarted(observed());
   }
 
   public ObjectNames names() {
@@ -164,12 +170,12 @@ public record ReconcileContext(
 
   /** Returns the object if this AerospikeCluster is its controller or may adopt it. */
   public Optional<ObservedObject> owned(ObjectRef ref) {
-    return observed.object(ref).filter(object -> resource().manages(object));
+    return observed().object(ref).filter(object -> resource().manages(object));
   }
 
   /** Returns whether the cluster has ever been observed stable. */
   public boolean hasEverFormed() {
-    return operatorState.disruption().lastStable().isPresent()
+    return operatorState().disruption().lastStable().isPresent()
         || resource().status().appliedSpec().isPresent();
   }
 }

@@ -35,7 +35,7 @@ class DisruptionGuardPropertiesTest {
     SafetyResult examine(List<Degradation> changes) {
       TestCluster made = world.copy();
       changes.forEach(change -> change.change().accept(made));
-      return DisruptionGuard.check(made.observed(), made.operatorState(), request, made.now());
+      return DisruptionGuard.check(made.safety(), request);
     }
 
     @Override

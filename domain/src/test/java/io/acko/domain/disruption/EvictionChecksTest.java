@@ -110,12 +110,10 @@ class EvictionChecksTest {
   }
 
   private static boolean isSafe(TestCluster cluster, DisruptionRequest request) {
-    return DisruptionGuard.check(
-            cluster.observed(), cluster.operatorState(), request, cluster.now())
-        instanceof SafetyResult.Safe;
+    return DisruptionGuard.check(cluster.safety(), request) instanceof SafetyResult.Safe;
   }
 
   private static EvictionChecks checks(TestCluster cluster) {
-    return new EvictionChecks(cluster.observed(), cluster.context().operatorState(), cluster.now());
+    return new EvictionChecks(cluster.context().safety());
   }
 }

@@ -103,8 +103,7 @@ class ForeignNodesTest {
   void unknownDuplicateIdsBlockDisruptions() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod("demo-0-1").responses().omit("statistics/cluster_duplicate_nodes");
-    assertThat(
-            DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now()))
+    assertThat(DisruptionGuard.checkStable(cluster.safety()))
         .isInstanceOf(SafetyResult.Unsafe.class);
   }
 

@@ -54,19 +54,17 @@ final class MutatingClassLoader extends ClassLoader {
             method -> method.methodName().equalsString("run"), MutatingClassLoader::wrapReturn));
   }
 
-  /** Turns {@code return failures} into {@code return apply(failures, context, profile)}. */
+  /** Turns {@code return failures} into {@code return apply(failures, context)}. */
   private static void wrapReturn(CodeBuilder code, CodeElement element) {
     if (element instanceof ReturnInstruction) {
       code.aload(code.parameterSlot(0))
-          .aload(code.parameterSlot(1))
           .invokestatic(
               ClassDesc.of(SafetyCheckMutation.class.getName()),
               "apply",
               MethodTypeDesc.of(
                   ConstantDescs.CD_List,
                   ConstantDescs.CD_List,
-                  ClassDesc.of(SafetyContext.class.getName()),
-                  ClassDesc.of(SafetyCheckProfile.class.getName())));
+                  ClassDesc.of(SafetyContext.class.getName())));
     }
     code.with(element);
   }

@@ -29,25 +29,25 @@ final class SafetyCheckMutation {
   }
 
   /** Replaces the result of {@link SafetyCheck#run}. */
-  static List<FailedSafetyCheck> apply(
-      List<FailedSafetyCheck> failures, SafetyContext context, SafetyCheckProfile profile) {
-    if (failures.isEmpty() || profile == SafetyCheckProfile.STABILITY || !CURRENT.isBound()) {
+  static List<FailedSafetyCheck> apply(List<FailedSafetyCheck> failures, SafetyContext context) {
+    if (failures.isEmpty()
+        || context.effect().returns() == Effect.Returns.WITH_VOLUMES
+        || !CURRENT.isBound()) {
       return failures;
     }
     SafetyCheckMutation mutation = CURRENT.get();
     SafetyCheck check = failures.getFirst().check();
-    if (mutation.suspended || !mutation.isSoleBlocker(check, context, profile)) {
+    if (mutation.suspended || !mutation.isSoleBlocker(check, context)) {
       return failures;
     }
     mutation.soleBlockers.add(check);
     return mutation.disabled.contains(check) ? List.of() : failures;
   }
 
-  private boolean isSoleBlocker(
-      SafetyCheck check, SafetyContext context, SafetyCheckProfile profile) {
+  private boolean isSoleBlocker(SafetyCheck check, SafetyContext context) {
     suspended = true;
     try {
-      return DisruptionGuard.runChecks(context, profile) instanceof SafetyResult.Unsafe unsafe
+      return DisruptionGuard.check(context) instanceof SafetyResult.Unsafe unsafe
           && unsafe.blockers().stream().allMatch(blocker -> blocker.check() == check);
     } finally {
       suspended = false;

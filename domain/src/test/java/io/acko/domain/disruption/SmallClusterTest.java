@@ -39,8 +39,7 @@ class SmallClusterTest {
   }
 
   private static String blockers(TestCluster cluster, DisruptionRequest request) {
-    return DisruptionGuard.check(
-                cluster.observed(), cluster.operatorState(), request, cluster.now())
+    return DisruptionGuard.check(cluster.safety(), request)
             instanceof SafetyResult.Unsafe(var failed)
         ? failed.stream().map(FailedSafetyCheck::message).collect(Collectors.joining("; "))
         : "";

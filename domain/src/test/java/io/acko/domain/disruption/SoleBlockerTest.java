@@ -184,8 +184,7 @@ class SoleBlockerTest {
 
   private static void assertBlockedOnlyBy(
       SafetyCheck check, TestCluster cluster, DisruptionRequest request) {
-    SafetyResult result =
-        DisruptionGuard.check(cluster.observed(), cluster.operatorState(), request, cluster.now());
+    SafetyResult result = DisruptionGuard.check(cluster.safety(), request);
     assertThat(result)
         .isInstanceOfSatisfying(
             SafetyResult.Unsafe.class,

@@ -156,7 +156,9 @@ class StabilityWindowTest {
   private DisruptionCheckResult check() {
     DisruptionCheckResult result =
         DisruptionCheckResult.of(
-            read(), cluster.operatorState(), request, cluster.now(), ReconcileDelays.DEFAULT);
+            SafetyContext.of(read(), cluster.operatorState(), cluster.now()),
+            request,
+            ReconcileDelays.DEFAULT);
     if (result instanceof DisruptionCheckResult.AwaitingConfirmation waiting) {
       cluster.operatorState(waiting.state());
     }

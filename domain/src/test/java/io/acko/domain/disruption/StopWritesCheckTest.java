@@ -49,8 +49,7 @@ class StopWritesCheckTest {
   }
 
   private static List<SafetyCheck> blockers(TestCluster cluster, DisruptionRequest request) {
-    return DisruptionGuard.check(
-                cluster.observed(), cluster.operatorState(), request, cluster.now())
+    return DisruptionGuard.check(cluster.safety(), request)
             instanceof SafetyResult.Unsafe(var failed)
         ? failed.stream().map(FailedSafetyCheck::check).distinct().toList()
         : List.of();
@@ -197,9 +196,8 @@ class StopWritesCheckTest {
   /** Returns the namespaces that the restart empties. It must pass the safety checks. */
   private static List<String> refilled(TestCluster cluster) {
     assertThat(blockers(cluster)).isEmpty();
-    SafetyContext context =
-        SafetyContext.of(cluster.observed(), cluster.operatorState(), RESTART, cluster.now());
-    return PlannedRefills.plan(context, SafetyCheckProfile.RESTART).orElseThrow().namespaces();
+    SafetyContext context = cluster.safety().with(Effect.of(RESTART, cluster.safety()));
+    return PlannedRefills.plan(context).orElseThrow().namespaces();
   }
 
   @Test

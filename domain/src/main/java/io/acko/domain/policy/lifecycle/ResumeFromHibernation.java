@@ -3,7 +3,7 @@ package io.acko.domain.policy.lifecycle;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
@@ -54,8 +54,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean mayLoseAll() {
-    return DisruptionGuard.allowsTotalDataLoss(
-        context.observed(), context.operatorState(), context.now());
+    return context.safety().allowsTotalDataLoss();
   }
 
   private boolean isStarting(String name) {
@@ -102,7 +101,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
                 "; "
                     + PendingPods.remedy(pod)
                     + ", or resume without its records; "
-                    + DisruptionGuard.totalDataLossHint(context.resource()))
+                    + DataLossOverride.of(context.resource())
+                        .hint(new ServerConfig(context.spec().aerospikeConfig()).namespaceNames()))
         .orElse("");
   }
 

@@ -1,7 +1,6 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -118,7 +117,6 @@ final class ConfigMapSteps {
             .anyMatch(server -> members.contains(server.pod()))
         || (context.pvcs().all().stream()
                 .anyMatch(pvc -> pvc.isBound() && members.contains(pvc.pod()))
-            && !DisruptionGuard.allowsTotalDataLoss(
-                context.observed(), context.operatorState(), context.now()));
+            && !context.safety().allowsTotalDataLoss());
   }
 }

@@ -34,11 +34,7 @@ public final class LostPodPolicy implements ReconcilePolicy {
   }
 
   private static boolean isSafe(ReconcileContext context, NodeOutage outage) {
-    return DisruptionGuard.check(
-            context.observed(),
-            context.operatorState(),
-            LostPodChecks.request(outage),
-            context.now())
+    return DisruptionGuard.check(context.safety(), LostPodChecks.request(outage))
         instanceof SafetyResult.Safe;
   }
 

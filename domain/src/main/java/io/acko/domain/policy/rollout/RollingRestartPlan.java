@@ -1,23 +1,21 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.PlannedRefills;
-import io.acko.domain.disruption.SplitBrainNodes;
+import io.acko.domain.disruption.PodFacts;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
-import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,40 +29,34 @@ import java.util.function.Predicate;
  *     a restart for another reason, because every other disruption waits for those. Racks in spec
  *     order, in each the highest ordinal first
  */
-record RollingRestartPlan(
-    ObservedCluster observed,
-    PersistedOperatorState operatorState,
-    RackTopology topology,
-    PodRevisionComparison revisions,
-    List<ObservedPod> due) {
+record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<ObservedPod> due) {
 
   /**
    * Leaves out surplus pods without data. A replacement could join the cluster and receive records
    * just before its removal, and would leave no proof that its PVCs are unused.
    */
-  static RollingRestartPlan of(
-      ObservedCluster observed, PersistedOperatorState storedState, Instant now) {
-    RackTopology topology = RackTopology.of(observed);
-    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
+  static RollingRestartPlan of(SafetyContext safety) {
+    ObservedCluster observed = safety.observed();
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
     List<ObservedPod> due = new ArrayList<>();
-    for (RackStatefulSet set : topology.statefulSets()) {
+    for (RackStatefulSet set : safety.topology().statefulSets()) {
       for (String name : set.pods().reversed()) {
         observed
             .pod(name)
             .filter(pod -> !pod.terminating())
             .filter(
                 pod ->
-                    (!revisions.isCurrent(name) && !dynamic.contains(name))
-                        || (!pod.ready() && otherReason(observed, storedState, pod).isPresent()))
+                    (!safety.revisions().isCurrent(name) && !dynamic.contains(name))
+                        || (!pod.ready()
+                            && otherReason(observed, safety.operatorState(), pod).isPresent()))
             .filter(
                 _ ->
                     OrderedPodCreation.holdsUpLaterPod(observed, set, name)
-                        || !DisruptionGuard.isEmptySurplus(observed, storedState, name, now))
+                        || !safety.facts(name).isEmptySurplus())
             .ifPresent(due::add);
       }
     }
-    return new RollingRestartPlan(observed, storedState, topology, revisions, due);
+    return new RollingRestartPlan(safety, observed, due);
   }
 
   /** Returns why a pod needs a restart regardless of its revision, if it does. */
@@ -93,7 +85,12 @@ record RollingRestartPlan(
         .or(() -> first(pod -> !pod.server().isServing()))
         .or(() -> first(this::isIsolated))
         .or(this::withLostVolume)
-        .or(() -> first(pod -> OrderedPodCreation.blocksNewCluster(observed, operatorState, pod)));
+        .or(
+            () ->
+                first(
+                    pod ->
+                        OrderedPodCreation.blocksNewCluster(
+                            observed, safety.operatorState(), pod)));
   }
 
   /**
@@ -112,8 +109,8 @@ record RollingRestartPlan(
    * Requires a recorded node loss. In a cluster of two, the pod that stayed also looks isolated.
    */
   private boolean isIsolated(ObservedPod pod) {
-    return operatorState.disruption().lostNodes().containsKey(pod.name())
-        && SplitBrainNodes.isIsolated(observed, pod.name());
+    return safety.operatorState().disruption().lostNodes().containsKey(pod.name())
+        && safety.facts(pod.name()).membership() == PodFacts.Membership.ISOLATED;
   }
 
   /**
@@ -127,20 +124,23 @@ record RollingRestartPlan(
     List<ObservedPod> staying =
         due.stream()
             .filter(
-                pod -> !topology.isSurplus(pod.name()) || wouldFallBelowMinClusterSize(observed))
+                pod ->
+                    !safety.topology().isSurplus(pod.name())
+                        || wouldFallBelowMinClusterSize(observed))
             .sorted(
-                Comparator.comparing((ObservedPod pod) -> !revisions.isCurrent(pod.name()))
+                Comparator.comparing((ObservedPod pod) -> !safety.revisions().isCurrent(pod.name()))
                     .thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
-                    .thenComparing(pod -> !operatorState.disruption().wasOutOfBlocks(pod.uid()))
+                    .thenComparing(
+                        pod -> !safety.operatorState().disruption().wasOutOfBlocks(pod.uid()))
                     .thenComparing(ObservedPod::ready)
                     .thenComparingInt(this::creationOrder))
             .toList();
-    if (staying.isEmpty() || revisions.isCurrent(staying.getFirst().name())) {
+    if (staying.isEmpty() || safety.revisions().isCurrent(staying.getFirst().name())) {
       return staying.stream().limit(1).toList();
     }
-    Optional<RackStatefulSet> set = topology.forPod(staying.getFirst().name());
+    Optional<RackStatefulSet> set = safety.topology().forPod(staying.getFirst().name());
     return staying.stream()
-        .filter(pod -> topology.forPod(pod.name()).equals(set))
+        .filter(pod -> safety.topology().forPod(pod.name()).equals(set))
         .limit(set.map(this::batch).orElse(1))
         .toList();
   }
@@ -149,7 +149,7 @@ record RollingRestartPlan(
   private int creationOrder(ObservedPod pod) {
     return pod.ready() || !OrderedPodCreation.applies(observed)
         ? 0
-        : topology.forPod(pod.name()).map(set -> set.pods().indexOf(pod.name())).orElse(0);
+        : safety.topology().forPod(pod.name()).map(set -> set.pods().indexOf(pod.name())).orElse(0);
   }
 
   boolean hasOthersThan(ObservedPod pod) {
@@ -157,12 +157,12 @@ record RollingRestartPlan(
   }
 
   RestartReason reason(ObservedPod pod) {
-    return Optional.ofNullable(revisions.outdated().get(pod.name()))
+    return Optional.ofNullable(safety.revisions().outdated().get(pod.name()))
         .or(
             () ->
                 LostLocalPvcs.block(observed, pod)
                     ? Optional.empty()
-                    : otherReason(observed, operatorState, pod))
+                    : otherReason(observed, safety.operatorState(), pod))
         .orElse(RestartReason.NODE_GONE);
   }
 
@@ -180,14 +180,18 @@ record RollingRestartPlan(
 
   private boolean refills(ObservedPod pod) {
     return PlannedRefills.isRequested(
-        observed.resource().spec(), observed.resource().names(), operatorState.operation(), pod);
+        observed.resource().spec(),
+        observed.resource().names(),
+        safety.operatorState().operation(),
+        pod);
   }
 
   /** Checks this rack only, because a change may affect a single rack. */
   private boolean hasCanary(RackStatefulSet set) {
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))
-        .anyMatch(pod -> pod.ready() && pod.isServerReady() && revisions.isCurrent(pod.name()));
+        .anyMatch(
+            pod -> pod.ready() && pod.isServerReady() && safety.revisions().isCurrent(pod.name()));
   }
 
   /**

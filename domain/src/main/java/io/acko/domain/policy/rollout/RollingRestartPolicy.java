@@ -27,8 +27,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    RollingRestartPlan rollout =
-        RollingRestartPlan.of(context.observed(), context.operatorState(), context.now());
+    RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
     Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
     // Hibernated pods get the new revision when they resume.
     List<ObservedPod> next =

@@ -64,8 +64,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   /** Does not block while the cluster is unstable, because pods may need a repair first. */
   private static Optional<PolicyResult> follow(
       ReconcileContext context, ScaleDownProgress scaleDown) {
-    return switch (DisruptionGuard.checkStable(
-        context.observed(), context.operatorState(), context.now())) {
+    return switch (DisruptionGuard.checkStable(context.safety())) {
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->
           Optional.of(
@@ -78,11 +77,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   /** Removing a pod that was not ready cannot change the record counts. */
   private static Optional<String> missing(ReconcileContext context, ScaleDownProgress scaleDown) {
     return scaleDown.wasReady()
-        ? RecordCountCheck.missing(
-            scaleDown.scaleDown().recordCounts(),
-            context.observed(),
-            context.operatorState(),
-            context.now())
+        ? RecordCountCheck.missing(scaleDown.scaleDown().recordCounts(), context.safety())
         : Optional.empty();
   }
 

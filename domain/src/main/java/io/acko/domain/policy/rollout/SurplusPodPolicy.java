@@ -46,8 +46,7 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
   }
 
   private static boolean isSafe(ReconcileContext context, RackStatefulSet set) {
-    return DisruptionGuard.check(
-            context.observed(), context.operatorState(), LastPodRemoval.request(set), context.now())
+    return DisruptionGuard.check(context.safety(), LastPodRemoval.request(set))
         instanceof SafetyResult.Safe;
   }
 }

@@ -69,9 +69,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
 
   /** Migrations do not stop at the stop-writes limit, and cannot finish on a full node. */
   private static Optional<PolicyResult> lackOfRoom(ReconcileContext context) {
-    return CapacityChecks.checkMoreReplicas(
-            context.observed(), context.operatorState(), context.now())
-        .stream()
+    return CapacityChecks.checkMoreReplicas(context.safety()).stream()
         .findFirst()
         .map(
             problem ->
@@ -135,15 +133,13 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
    * the highest node ID.
    */
   private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
-    if (!StalledMigrations.isStalledWithAllReplicas(
-        context.observed(), context.operatorState(), context.now())) {
+    if (!StalledMigrations.isStalledWithAllReplicas(context.safety())) {
       return Optional.empty();
     }
     ObservedPod first = context.observed().pods().getFirst();
     DisruptionRequest request =
         DisruptionRequest.restart(List.of(first.name()), RestartReason.CONFIG_CHANGED);
-    return switch (DisruptionGuard.check(
-        context.observed(), context.operatorState(), request, context.now())) {
+    return switch (DisruptionGuard.check(context.safety(), request)) {
       // The blocker may clear by itself, and other policies must not wait for it.
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->

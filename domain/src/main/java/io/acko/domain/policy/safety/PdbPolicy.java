@@ -93,8 +93,7 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   private static boolean isOpen(ReconcileContext context, Optional<ObservedObject> budget) {
-    return switch (PdbEvictionState.of(
-        context.observed(), context.operatorState(), context.now(), context.delays())) {
+    return switch (PdbEvictionState.of(context.safety(), context.delays())) {
       case ALLOWED -> true;
       case BLOCKED -> false;
       case UNDECIDED -> budget.filter(PdbPolicy::isClosed).isEmpty();
@@ -117,8 +116,7 @@ public final class PdbPolicy implements ReconcilePolicy {
         context.topology().statefulSets().stream().map(RackStatefulSet::replicas).toList();
     int pods = racks.stream().mapToInt(Integer::intValue).sum();
     int limit = IntOrPercent.read(Optional.of(requested)).orElse(IntOrPercent.NONE).roundedUp(pods);
-    EvictionChecks checks =
-        new EvictionChecks(context.observed(), context.operatorState(), context.now());
+    EvictionChecks checks = new EvictionChecks(context.safety());
 
     Optional<JsonObject> existing = budget.map(ObservedObject::body);
     boolean hasMin = existing.filter(PdbManifest::hasMinAvailable).isPresent();

@@ -51,8 +51,7 @@ record BlockedDisruption(String reason, String message) {
   /** Reported first, because every other disruption waits for the lost pod. */
   static Optional<BlockedDisruption> lostPod(StatusInput input) {
     for (NodeOutage outage : LostPodChecks.candidates(input.observed(), input.operatorState())) {
-      if (DisruptionGuard.check(
-              input.observed(), input.operatorState(), LostPodChecks.request(outage), input.now())
+      if (DisruptionGuard.check(input.safety(), LostPodChecks.request(outage))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
         return Optional.of(
             new BlockedDisruption(

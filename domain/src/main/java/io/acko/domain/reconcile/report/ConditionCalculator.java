@@ -4,11 +4,11 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
-import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.EvictionChecks;
 import io.acko.domain.disruption.RestartDowntime;
 import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ValidationFinding;
@@ -270,8 +270,7 @@ final class ConditionCalculator {
   /** Does not wait for ignored pods, which may never start. */
   private boolean isRestartFinished() {
     DisruptionState state = input.operatorState().disruption();
-    Set<String> ignored =
-        DisruptionGuard.ignoredPods(input.observed(), input.operatorState(), input.now());
+    Set<String> ignored = input.safety().ignored();
     return state.current().isEmpty()
         && state.lostNodes().isEmpty()
         && ignored.containsAll(health.outdated())
@@ -345,9 +344,10 @@ final class ConditionCalculator {
             .conditions(conditions)
             .build();
     return new EvictionChecks(
-            observed.withResource(observed.resource().withStatus(next)),
-            input.operatorState(),
-            input.now())
+            SafetyContext.of(
+                observed.withResource(observed.resource().withStatus(next)),
+                input.operatorState(),
+                input.now()))
         .refusal()
         .map(message -> new BlockedDisruption(EvictionChecks.REASON, message));
   }

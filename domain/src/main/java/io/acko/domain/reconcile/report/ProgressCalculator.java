@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -62,7 +62,7 @@ final class ProgressCalculator {
     ignored =
         health.allPodsReady()
             ? Set.of()
-            : DisruptionGuard.ignoredPods(observed, input.operatorState(), input.now());
+            : SafetyContext.of(observed, input.operatorState(), input.now()).ignored();
     if (!observed.resource().isHibernatedOrResuming()) {
       findPods();
     }

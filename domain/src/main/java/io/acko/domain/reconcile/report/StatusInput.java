@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
@@ -38,6 +39,10 @@ public record StatusInput(
     Instant now) {
   public StatusInput {
     warnings = List.copyOf(warnings);
+  }
+
+  SafetyContext safety() {
+    return SafetyContext.of(observed, operatorState, now);
   }
 
   Optional<BootstrapState> unfinishedBootstrap() {

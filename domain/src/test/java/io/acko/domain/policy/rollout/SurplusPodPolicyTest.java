@@ -247,7 +247,7 @@ class SurplusPodPolicyTest {
   }
 
   private static SafetyResult stability(TestCluster cluster) {
-    return DisruptionGuard.checkStable(cluster.observed(), cluster.operatorState(), cluster.now());
+    return DisruptionGuard.checkStable(cluster.safety());
   }
 
   @Test

@@ -100,12 +100,7 @@ class LateWriteFencingPolicyTest {
     TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(3));
     cluster.reconcile();
 
-    assertThat(
-            PdbEvictionState.of(
-                cluster.observed(),
-                cluster.operatorState(),
-                cluster.now(),
-                ReconcileDelays.DEFAULT))
+    assertThat(PdbEvictionState.of(cluster.safety(), ReconcileDelays.DEFAULT))
         .isEqualTo(PdbEvictionState.BLOCKED);
     assertThat(cluster.status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
   }

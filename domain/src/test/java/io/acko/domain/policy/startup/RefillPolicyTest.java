@@ -164,10 +164,8 @@ class RefillPolicyTest {
 
     assertThat(
             DisruptionCheckResult.of(
-                cluster.observed(),
-                cluster.operatorState(),
+                cluster.safety(),
                 DisruptionRequest.restart(List.of(POD), RestartReason.MANUAL_RESTART),
-                cluster.now(),
                 ReconcileDelays.DEFAULT))
         .isInstanceOfSatisfying(
             DisruptionCheckResult.AwaitingConfirmation.class,

@@ -1,0 +1,187 @@
+package io.acko.domain.disruption;
+
+import static io.acko.domain.disruption.SafetyCheck.BELOW_EVICTION_THRESHOLDS;
+import static io.acko.domain.disruption.SafetyCheck.DATA_PERSISTED;
+import static io.acko.domain.disruption.SafetyCheck.ENOUGH_CAPACITY;
+import static io.acko.domain.disruption.SafetyCheck.ENOUGH_NODES;
+import static io.acko.domain.disruption.SafetyCheck.GENERATION_OBSERVED;
+import static io.acko.domain.disruption.SafetyCheck.INTEGRITY;
+import static io.acko.domain.disruption.SafetyCheck.ISOLATED_NODE_EMPTY;
+import static io.acko.domain.disruption.SafetyCheck.KEY_CHANGED;
+import static io.acko.domain.disruption.SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR;
+import static io.acko.domain.disruption.SafetyCheck.LOSS_HISTORY_KNOWN;
+import static io.acko.domain.disruption.SafetyCheck.LOST_SERVER_GONE;
+import static io.acko.domain.disruption.SafetyCheck.MEMBERSHIP;
+import static io.acko.domain.disruption.SafetyCheck.METADATA_PERSISTED;
+import static io.acko.domain.disruption.SafetyCheck.MIN_TWO_NODES;
+import static io.acko.domain.disruption.SafetyCheck.NAMESPACES_AGREE;
+import static io.acko.domain.disruption.SafetyCheck.NODES_REACHABLE;
+import static io.acko.domain.disruption.SafetyCheck.NODE_IDS_UNIQUE;
+import static io.acko.domain.disruption.SafetyCheck.NO_CLOCK_SKEW;
+import static io.acko.domain.disruption.SafetyCheck.NO_EPHEMERAL_DATA;
+import static io.acko.domain.disruption.SafetyCheck.NO_MIGRATIONS;
+import static io.acko.domain.disruption.SafetyCheck.NO_OTHER_DISRUPTION;
+import static io.acko.domain.disruption.SafetyCheck.NO_STOP_WRITES;
+import static io.acko.domain.disruption.SafetyCheck.OTHER_PODS_READY;
+import static io.acko.domain.disruption.SafetyCheck.REBALANCED;
+import static io.acko.domain.disruption.SafetyCheck.RECORDS_COUNTED;
+import static io.acko.domain.disruption.SafetyCheck.REMOVED_PODS_GONE;
+import static io.acko.domain.disruption.SafetyCheck.REPLICAS_COMPLETE;
+import static io.acko.domain.disruption.SafetyCheck.REPLICATION_FACTOR_UNCHANGED;
+import static io.acko.domain.disruption.SafetyCheck.REPLICA_AVAILABLE;
+import static io.acko.domain.disruption.SafetyCheck.RESTART_EFFECTIVE;
+import static io.acko.domain.disruption.SafetyCheck.RESUMABLE;
+import static io.acko.domain.disruption.SafetyCheck.SAME_CLUSTER_KEY;
+import static io.acko.domain.disruption.SafetyCheck.SIZE;
+import static io.acko.domain.disruption.SafetyCheck.STABLE;
+import static io.acko.domain.disruption.SafetyCheck.STATEFULSETS_OBSERVED;
+import static io.acko.domain.disruption.SafetyCheck.STATE_KNOWN;
+import static io.acko.domain.disruption.SafetyCheck.TARGET_OUTDATED;
+import static io.acko.domain.disruption.SafetyCheck.TARGET_READY;
+import static io.acko.domain.disruption.SafetyCheck.TARGET_UNHEALTHY;
+import static io.acko.domain.disruption.SafetyCheck.UNREADY_POD_IGNORABLE;
+import static io.acko.domain.disruption.SafetyCheck.UPDATED_PODS_READY;
+import static io.acko.domain.disruption.SafetyCheck.VOLUMES_EXCLUSIVE;
+import static io.acko.domain.disruption.SafetyCheck.WAS_REPLICATED;
+
+import io.acko.domain.disruption.Effect.Returns;
+import io.acko.domain.disruption.Effect.Stops;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Judges an {@link Effect} by the six safety invariants, one method each. Every {@link SafetyCheck}
+ * is a comparison that supports one invariant. See "Why it is safe" in the design documents.
+ */
+final class Invariants {
+  private final Effect effect;
+  private final Set<SafetyCheck> required = EnumSet.noneOf(SafetyCheck.class);
+
+  private Invariants(Effect effect) {
+    this.effect = effect;
+  }
+
+  /** Returns the checks that must pass. Those of {@link Effect#NONE} define a stable cluster. */
+  static Set<SafetyCheck> requiredFor(Effect effect) {
+    Invariants all = new Invariants(effect);
+    all.evidence();
+    all.oneAtATime();
+    all.currentCopySurvives();
+    all.noStaleCopyWins();
+    all.oneCluster();
+    all.serviceRemains();
+    return all.required;
+  }
+
+  /** The facts are known, from every node. {@link DisruptionCheckResult} adds a second reading. */
+  private void evidence() {
+    if (isByOperator()) {
+      require(GENERATION_OBSERVED, STATEFULSETS_OBSERVED);
+    }
+    if (effect.reliesOnCluster()) {
+      require(NODES_REACHABLE, KEY_CHANGED);
+    }
+    if (effect.stops() != Stops.NOTHING) {
+      require(MIN_TWO_NODES);
+    }
+    if (effect.stops() == Stops.UNREADY_POD && isByOperator()) {
+      require(STATE_KNOWN);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED && effect.stops() != Stops.LOST_POD) {
+      require(effect.stops() == Stops.MEMBER ? TARGET_READY : TARGET_UNHEALTHY);
+    }
+  }
+
+  /** The cluster has recovered from every earlier disruption, unless this one repairs it. */
+  private void oneAtATime() {
+    if (!effect.reliesOnCluster()) {
+      return;
+    }
+    require(REMOVED_PODS_GONE);
+    if (!effect.endsStall()) {
+      require(OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS, STABLE);
+    }
+    if (isByOperator() && !effect.repairs()) {
+      require(NO_OTHER_DISRUPTION);
+    }
+  }
+
+  /** Every acknowledged write keeps a copy, unless the user has consented to its loss. */
+  private void currentCopySurvives() {
+    if (effect.takesCopyAway()) {
+      require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, BELOW_EVICTION_THRESHOLDS);
+    }
+    if (shrinksCluster()) {
+      require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);
+    }
+    if (effect.replacesBrokenPod() && effect.reliesOnCluster()) {
+      require(LOSS_HISTORY_KNOWN, LOSSES_BELOW_REPLICATION_FACTOR, ISOLATED_NODE_EMPTY);
+    } else if (effect.replacesBrokenPod()) {
+      require(NO_EPHEMERAL_DATA);
+    }
+    if (effect.stops() == Stops.LOST_POD) {
+      require(WAS_REPLICATED);
+    }
+    if (effect.returns() == Returns.ON_RESUME && effect.reliesOnCluster()) {
+      require(DATA_PERSISTED, METADATA_PERSISTED);
+    }
+  }
+
+  /** Old data does not override newer data, and a volume has one writer. */
+  private void noStaleCopyWins() {
+    if (effect.takesCopyAway() && isByOperator()) {
+      require(NO_CLOCK_SKEW);
+    }
+    if (effect.stops() == Stops.LOST_POD) {
+      require(LOST_SERVER_GONE, VOLUMES_EXCLUSIVE);
+    }
+  }
+
+  /** The nodes form one cluster, and the pods that return can join it. */
+  private void oneCluster() {
+    if (effect.reliesOnCluster()) {
+      require(NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY, NAMESPACES_AGREE);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED) {
+      require(REPLICATION_FACTOR_UNCHANGED);
+    } else if (effect.returns() == Returns.ON_RESUME) {
+      require(RESUMABLE);
+    }
+  }
+
+  /** The remaining nodes have room and keep serving, and no pod is stopped in vain. */
+  private void serviceRemains() {
+    if (effect.takesCopyAway() && isByOperator()) {
+      require(NO_STOP_WRITES);
+      if (!effect.repairs()) {
+        require(UPDATED_PODS_READY);
+      }
+    }
+    if (shrinksCluster()) {
+      require(ENOUGH_NODES, ENOUGH_CAPACITY);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED) {
+      require(RESTART_EFFECTIVE);
+    }
+    if (effect.replacesBrokenPod() && effect.stops() != Stops.LOST_POD) {
+      require(TARGET_OUTDATED);
+    }
+  }
+
+  /**
+   * An eviction applies no spec and may give up service. {@link PdbEvictionState} keeps it apart
+   * from the operator's own disruptions.
+   */
+  private boolean isByOperator() {
+    return effect.returns() != Returns.WITH_VOLUMES;
+  }
+
+  private boolean shrinksCluster() {
+    return effect.takesCopyAway() && effect.returns() == Returns.NEVER;
+  }
+
+  private void require(SafetyCheck... checks) {
+    required.addAll(List.of(checks));
+  }
+}
