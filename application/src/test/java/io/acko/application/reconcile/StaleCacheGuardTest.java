@@ -94,7 +94,7 @@ class StaleCacheGuardTest {
         TestCluster.stable(ClusterSpec.read(world.spec().document().overlaidBy(refillSettings())));
     announced(Duration.ZERO);
     world.reconcile();
-    assertThat(world.operatorState().disruption().current().orElseThrow().refill()).isPresent();
+    assertThat(world.operatorState().journal().current().orElseThrow().refill()).isPresent();
     world.pod("demo-0-2").unreachable();
     latest = _ -> new Read(ObservedResourceVersions.NONE);
 
@@ -107,7 +107,7 @@ class StaleCacheGuardTest {
         .filteredOn(IoRequest.UpdateStatus.class::isInstance)
         .map(call -> ((IoRequest.UpdateStatus) call).status().operatorState().disruption())
         .singleElement()
-        .satisfies(state -> assertThat(state.cancelled()).hasSize(1));
+        .satisfies(state -> assertThat(state.journal().cancelled()).hasSize(1));
   }
 
   @Test
@@ -310,7 +310,7 @@ class StaleCacheGuardTest {
                 ((IoRequest.UpdateStatus) call)
                     .status()
                     .operatorState()
-                    .disruption()
+                    .journal()
                     .current()
                     .orElseThrow()
                     .startTime())

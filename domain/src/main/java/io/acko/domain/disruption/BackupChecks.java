@@ -39,7 +39,7 @@ public final class BackupChecks {
             .trueCondition(ConditionType.DISRUPTION_BLOCKED)
             .filter(blocked -> blocked.reason().equals(SafetyCheck.NO_BACKUP_RUNNING.reason()))
             .isPresent();
-    return waiting || cluster.status().operatorState().disruption().current().isPresent()
+    return waiting || cluster.status().operatorState().journal().current().isPresent()
         ? Optional.of("the operator is about to restart or remove a pod")
         : Optional.empty();
   }

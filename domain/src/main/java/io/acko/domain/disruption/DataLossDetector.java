@@ -162,7 +162,11 @@ final class DataLossDetector {
   }
 
   private static boolean isRemoved(DisruptionState state, String pod) {
-    return state.scaleDown().filter(removal -> removal.pods().containsKey(pod)).isPresent();
+    return state
+        .journal()
+        .scaleDown()
+        .filter(removal -> removal.pods().containsKey(pod))
+        .isPresent();
   }
 
   /** A refill destroys a replica unless the other nodes have restored the replication factor. */

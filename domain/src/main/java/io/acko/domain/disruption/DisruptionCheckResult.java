@@ -3,7 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
@@ -45,12 +45,12 @@ public sealed interface DisruptionCheckResult {
   }
 
   private static DisruptionCheckResult confirm(
-      CurrentDisruption requested, Duration delay, SafetyContext context) {
+      Disruption requested, Duration delay, SafetyContext context) {
     PersistedOperatorState storedState = context.operatorState();
-    Optional<CurrentDisruption> recorded =
+    Optional<Disruption> recorded =
         storedState
-            .disruption()
-            .current()
+            .journal()
+            .recorded()
             .filter(one -> one.isSameAs(requested))
             .filter(one -> !one.startTime().isAfter(context.now()))
             .filter(
@@ -59,11 +59,10 @@ public sealed interface DisruptionCheckResult {
                         || context
                             .now()
                             .isBefore(
-                                one.startTime().plus(delay).plus(RefillTracker.MAX_RECORD_AGE)))
-            .filter(one -> !DisruptionProgress.hasStarted(one, context.observed()));
+                                one.startTime().plus(delay).plus(RefillTracker.MAX_RECORD_AGE)));
     if (recorded.isEmpty()) {
       return new AwaitingConfirmation(
-          storedState.withDisruption(state -> state.withCurrent(requested)), delay);
+          storedState.withJournal(journal -> journal.withRecorded(requested)), delay);
     }
     Duration remaining =
         delay.minus(Duration.between(firstReading(recorded.get(), context), context.now()));
@@ -77,7 +76,7 @@ public sealed interface DisruptionCheckResult {
    * migrations after the previous pod. The other delays also cover what the key does not show, such
    * as the duration of a stall, and begin with the record.
    */
-  private static Instant firstReading(CurrentDisruption recorded, SafetyContext context) {
+  private static Instant firstReading(Disruption recorded, SafetyContext context) {
     boolean overlaps =
         switch (recorded.type()) {
           case DisruptionType.Restart _ ->
@@ -105,8 +104,7 @@ public sealed interface DisruptionCheckResult {
         .isPresent();
   }
 
-  private static CurrentDisruption pending(
-      SafetyContext context, DisruptionRequest request, String key) {
+  private static Disruption pending(SafetyContext context, DisruptionRequest request, String key) {
     SortedMap<String, Uid> pods = context.uids(request.pods());
     DisruptionType type =
         switch (request.type()) {
@@ -117,7 +115,7 @@ public sealed interface DisruptionCheckResult {
               new DisruptionType.Restart(reason, PlannedRefills.plan(context));
           case DisruptionType.Repair _, DisruptionType.Hibernation _ -> request.type();
         };
-    return new CurrentDisruption(
+    return new Disruption(
         type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));
   }
 

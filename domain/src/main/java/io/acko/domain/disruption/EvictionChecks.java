@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import java.time.Duration;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class EvictionChecks {
         context.members().stream()
             .filter(name -> context.pod(name).filter(this::isBroken).isPresent())
             .toList();
-    if (broken.isEmpty() || hasOtherDisruption(broken)) {
+    if (broken.isEmpty() || mayStopAnotherPod()) {
       return false;
     }
     SafetyContext others =
@@ -126,18 +127,11 @@ public final class EvictionChecks {
             .isPresent();
   }
 
-  /** A pod that the operator has restarted can be the broken one. */
-  private boolean hasOtherDisruption(List<String> broken) {
-    DisruptionState state = context.operatorState().disruption();
+  /** The pods of a disruption that has started count as lost, and can be the broken ones. */
+  private boolean mayStopAnotherPod() {
     return context.operatorState().hibernation().isPresent()
-        || !state.cancelled().isEmpty()
-        || state
-            .current()
-            .filter(
-                current ->
-                    !DisruptionProgress.hasStarted(current, context.observed())
-                        || !broken.containsAll(current.pods().keySet()))
-            .isPresent();
+        || context.operatorState().journal().entries().stream()
+            .anyMatch(entry -> entry.stage() != Disruption.Stage.STARTED);
   }
 
   private static boolean holdEveryRecord(SafetyContext others) {

@@ -62,14 +62,9 @@ public final class ForeignNodes {
                 .map(ForeignNodes::cannotStart)
                 .orElseGet(() -> state.lostNodes().containsKey(name)));
     Predicate<Instant> isRecent = since -> now.isBefore(since.plus(REMOVAL_GRACE));
-    state
-        .current()
-        .filter(one -> isRecent.test(one.startTime()))
-        .ifPresent(one -> pods.addAll(one.pods().keySet()));
-    state
-        .scaleDown()
-        .filter(one -> isRecent.test(one.startTime()))
-        .ifPresent(one -> pods.addAll(one.pods().keySet()));
+    state.journal().active().stream()
+        .filter(entry -> isRecent.test(entry.startTime()))
+        .forEach(entry -> pods.addAll(entry.pods().keySet()));
     state.lostNodes().entrySet().stream()
         .filter(lost -> isRecent.test(lost.getValue().since()))
         .forEach(lost -> pods.add(lost.getKey()));

@@ -24,7 +24,7 @@ final class IneffectiveRestarts {
   static DisruptionState track(DisruptionState state, SafetyContext context) {
     TreeMap<String, String> all = new TreeMap<>(state.ineffectiveRestarts());
     all.values().removeIf(name -> isResolved(context, name));
-    state.current().stream()
+    state.journal().active().stream()
         .flatMap(current -> current.pods().entrySet().stream())
         .flatMap(
             old ->

@@ -3,7 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
@@ -79,18 +79,9 @@ final class NodeLossChecks {
         failures.add(unnoticed(lost.getKey()));
       }
     }
-    context
-        .operatorState()
-        .disruption()
-        .current()
-        .filter(one -> key.equals(Optional.of(one.clusterKey())))
-        .ifPresent(one -> unnoticed(context, one).forEach(failures::add));
-    context
-        .operatorState()
-        .disruption()
-        .scaleDown()
-        .filter(one -> one.wasReady() && key.equals(Optional.of(one.clusterKey())))
-        .ifPresent(one -> one.pods().keySet().forEach(pod -> failures.add(unnoticed(pod))));
+    context.operatorState().journal().started().stream()
+        .filter(entry -> key.equals(Optional.of(entry.clusterKey())))
+        .forEach(entry -> failures.addAll(unnoticed(context, entry)));
     return failures.stream().distinct().toList();
   }
 
@@ -98,9 +89,12 @@ final class NodeLossChecks {
    * Removing an unready pod does not change the cluster key. If its replacement is ready under the
    * recorded key, it had joined before the key was read, and the pod cache was stale.
    */
-  private static List<String> unnoticed(SafetyContext context, CurrentDisruption disruption) {
+  private static List<String> unnoticed(SafetyContext context, Disruption disruption) {
     return disruption.pods().entrySet().stream()
-        .filter(pod -> context.members().contains(pod.getKey()))
+        .filter(
+            pod ->
+                context.members().contains(pod.getKey())
+                    || (disruption.isScaleDown() && disruption.wasReady()))
         .filter(pod -> !hasStayed(context, pod.getKey(), pod.getValue()))
         .filter(pod -> disruption.wasReady() || !isReady(context, pod.getKey()))
         .map(pod -> unnoticed(pod.getKey()))

@@ -32,8 +32,8 @@ public enum PdbEvictionState {
             .noneMatch(server -> context.facts(server.pod()).data() == PodFacts.Data.UNKNOWN)) {
       return ALLOWED;
     }
-    if (state.disruption().current().isPresent()
-        || !state.disruption().cancelled().isEmpty()
+    if ( // The verification of a scale-down stops no pod.
+    !state.journal().entries().equals(state.journal().scaleDown().stream().toList())
         || state.hibernation().isPresent()
         // One pod may be the only one that has a namespace.
         || NamespacePresence.differ(context)) {
@@ -41,7 +41,7 @@ public enum PdbEvictionState {
     }
     // A scale-down is verified at the first stable observation, unless the spec is not being
     // applied.
-    PdbEvictionState unconfirmed = state.disruption().scaleDown().isPresent() ? BLOCKED : UNDECIDED;
+    PdbEvictionState unconfirmed = state.journal().scaleDown().isPresent() ? BLOCKED : UNDECIDED;
     return DisruptionGuard.stableKey(context)
         .map(
             key ->

@@ -8,7 +8,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Refill;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Follows a refill from the deletion of its pod until it is completed or abandoned (ADR 0073). */
 final class RefillTracker {
@@ -32,9 +31,10 @@ final class RefillTracker {
 
   private RefillTracker() {}
 
-  /** Must run before the last stable snapshot and the recorded restart are updated. */
+  /** Must run before the last stable snapshot and the journal are updated. */
   static DisruptionState track(DisruptionState state, SafetyContext context) {
-    return Stream.concat(state.current().stream(), state.cancelled().stream())
+    return state.journal().entries().reversed().stream()
+        .filter(restart -> restart.stage() != Disruption.Stage.STARTED)
         .filter(restart -> DisruptionProgress.hasStarted(restart, context.observed()))
         .flatMap(restart -> start(restart, state, context).stream())
         .findFirst()
@@ -64,7 +64,7 @@ final class RefillTracker {
   }
 
   private static Optional<Refill> start(
-      CurrentDisruption restart, DisruptionState state, SafetyContext context) {
+      Disruption restart, DisruptionState state, SafetyContext context) {
     return restart
         .refill()
         .filter(_ -> !restart.pods().isEmpty())
@@ -87,7 +87,7 @@ final class RefillTracker {
                       restart.startTime(),
                       Refill.Stage.PENDING,
                       "");
-              if (!state.current().equals(Optional.of(restart))) {
+              if (restart.stage() == Disruption.Stage.CANCELLED) {
                 return refill.abandoned("the pod was deleted after its restart was cancelled");
               }
               if (peers.isEmpty() || plan.namespaces().isEmpty()) {
@@ -137,11 +137,9 @@ final class RefillTracker {
 
   /** The operator replaces a pod that has not started yet if the spec changes again. */
   private static boolean isRepaired(Refill refill, DisruptionState state) {
-    return state
-        .current()
-        .filter(one -> one.type() instanceof DisruptionType.Repair)
-        .filter(one -> one.pods().values().stream().anyMatch(refill::isFor))
-        .isPresent();
+    return state.journal().active().stream()
+        .filter(entry -> entry.type() instanceof DisruptionType.Repair)
+        .anyMatch(repair -> repair.pods().values().stream().anyMatch(refill::isFor));
   }
 
   private static Optional<String> whyKept(ObservedPod pod) {

@@ -12,7 +12,6 @@ import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -141,26 +140,12 @@ public record SafetyContext(
     return pod(name)
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
             .isPresent()
-        && operatorState
-            .disruption()
-            .current()
-            .filter(
-                one -> one.type() instanceof DisruptionType.Restart && one.pods().containsKey(name))
-            .isEmpty()
-        && Optional.ofNullable(operatorState.disruption().lostNodes().get(name))
-            .filter(lost -> lost.restarted() && !isRemovedNext(name))
-            .isEmpty()
+        && !operatorState.journal().restarts(name)
         && operatorState
             .disruption()
             .refill()
             .filter(one -> one.isInProgress() && one.pod().equals(name))
             .isEmpty();
-  }
-
-  /** Its removal needs a stable cluster if another pod was repaired since its restart. */
-  private boolean isRemovedNext(String name) {
-    return topology.isSurplus(name)
-        && topology.forPod(name).filter(set -> set.lastPod().equals(name)).isPresent();
   }
 
   /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */

@@ -18,6 +18,6 @@ public final class SingleNodeScaleDown {
     return observed.resource().spec().size() == 1
         && topology.pods().size() == 2
         && topology.statefulSets().stream().mapToInt(RackStatefulSet::surplus).sum() == 1
-        && state.disruption().scaleDown().isEmpty();
+        && state.journal().scaleDown().isEmpty();
   }
 }

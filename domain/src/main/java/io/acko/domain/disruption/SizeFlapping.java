@@ -30,7 +30,7 @@ final class SizeFlapping {
         .filter(
             raised ->
                 state
-                    .disruption()
+                    .journal()
                     .scaleDown()
                     .filter(removal -> !removal.startTime().isBefore(raised))
                     .isEmpty());

@@ -47,7 +47,7 @@ public final class StalledMigrations {
     return (isStalledWithAllReplicas(context) || awaitsFreeBlocks(context, pods))
         && context.members().stream()
             .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent())
-        && state.scaleDown().isEmpty();
+        && state.journal().scaleDown().isEmpty();
   }
 
   /** The pods may hold the only replica of some records, so all data has to be on PVCs. */

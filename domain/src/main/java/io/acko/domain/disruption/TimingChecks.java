@@ -1,8 +1,7 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.status.CurrentDisruption;
-import io.acko.domain.status.ScaleDownRollback;
+import io.acko.domain.status.Disruption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,22 +19,21 @@ final class TimingChecks {
 
   static List<String> checkNoOtherDisruption(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    context
-        .operatorState()
-        .disruption()
-        .current()
-        .filter(other -> isUnderWay(other, context))
-        .ifPresent(other -> failures.add(unfinished(other.pods().keySet())));
-    context
-        .operatorState()
-        .disruption()
-        .scaleDown()
-        .ifPresent(leaving -> failures.add(unfinished(leaving.pods().keySet())));
+    List<Disruption> started = context.operatorState().journal().started();
+    // Stopping the pods of an open restart or repair again takes no further pod away.
+    boolean repeats =
+        started.stream()
+            .anyMatch(entry -> entry.pods().keySet().equals(Set.copyOf(context.targets())));
+    started.stream()
+        .filter(entry -> entry.isScaleDown() || !repeats)
+        .forEach(entry -> failures.add(unfinished(entry.pods().keySet())));
     context
         .operatorState()
         .disruption()
         .scaleDownRollback()
-        .filter(rollback -> isMissing(rollback, context))
+        .filter(
+            rollback ->
+                context.topology().isScaledBelow(rollback.statefulSet(), rollback.replicas()))
         .ifPresent(
             rollback -> failures.add(rollback.statefulSet() + " is rolling back a scale-down"));
     return failures;
@@ -45,19 +43,5 @@ final class TimingChecks {
     return "the disruption of "
         + (pods.isEmpty() ? "a missing pod" : String.join(", ", pods))
         + " is still in progress";
-  }
-
-  /** Returns whether a disruption of different pods has started. */
-  private static boolean isUnderWay(CurrentDisruption other, SafetyContext context) {
-    return DisruptionProgress.hasStarted(other, context.observed())
-        && !other.pods().keySet().equals(Set.copyOf(context.targets()));
-  }
-
-  private static boolean isMissing(ScaleDownRollback rollback, SafetyContext context) {
-    return context
-        .topology()
-        .named(rollback.statefulSet())
-        .filter(set -> set.replicasIncludingHibernated() >= rollback.replicas())
-        .isEmpty();
   }
 }

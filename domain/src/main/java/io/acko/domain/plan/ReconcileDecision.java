@@ -4,6 +4,7 @@ import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import java.time.Instant;
@@ -70,14 +71,9 @@ public record ReconcileDecision(
    * records.
    */
   private boolean cancelsRefill() {
-    return observed
-        .resource()
-        .status()
-        .operatorState()
-        .disruption()
-        .current()
+    return observed.resource().status().operatorState().journal().active().stream()
         .filter(restart -> restart.refill().isPresent())
-        .filter(stateAlways.disruption().cancelled()::contains)
-        .isPresent();
+        .map(restart -> restart.withStage(Disruption.Stage.CANCELLED))
+        .anyMatch(stateAlways.journal().cancelled()::contains);
   }
 }

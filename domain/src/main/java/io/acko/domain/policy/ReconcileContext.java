@@ -2,6 +2,7 @@ package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.SafetyContext;
@@ -109,6 +110,12 @@ public record ReconcileContext(
 
   public PersistedOperatorState operatorState() {
     return safety.operatorState();
+  }
+
+  /** Returns the operator state for a reconcile that does not request the recorded disruption. */
+  public PersistedOperatorState withRecordedCancelled() {
+    return operatorState()
+        .withJournal(journal -> DisruptionProgress.cancelRecorded(journal, observed()));
   }
 
   public Instant now() {

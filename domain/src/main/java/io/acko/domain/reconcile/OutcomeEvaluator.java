@@ -216,7 +216,7 @@ final class OutcomeEvaluator {
   private static boolean hasChanges(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     // Before a disruption the PDB is updated alone, so other writes may still be pending.
-    boolean disruptionRecorded = decision.stateAlways().disruption().current().isPresent();
+    boolean disruptionRecorded = decision.stateAlways().journal().current().isPresent();
     boolean conflicted =
         StepOutcomes.hasConflict(StepOutcomes.withoutMonitoring(decision, outcomes));
     List<WriteStep> optional =

@@ -7,7 +7,6 @@ import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerDecision;
 import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.breaker.ReconcileInputHash;
-import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonDigest;
@@ -181,9 +180,8 @@ public final class ReconcilePlanner {
       PipelineEvaluation results,
       CircuitBreakerTransition breaker) {
     ObservedCluster observed = context.observed();
-    PersistedOperatorState current =
-        DisruptionStateTracker.withoutUnstartedDisruption(inEffect.operatorState(), observed);
-    PersistedOperatorState always = results.stateAlways().orElse(current);
+    PersistedOperatorState always =
+        results.stateAlways().orElseGet(inEffect::withRecordedCancelled);
     return new ReconcileDecision(
         observed,
         mode,
@@ -194,9 +192,8 @@ public final class ReconcilePlanner {
         results.retries(),
         breaker.next(),
         breaker.events(),
-        DisruptionStateTracker.withCancelledDisruption(always, observed),
-        DisruptionStateTracker.withCancelledDisruption(
-            results.stateOnSuccess().orElse(always), observed),
+        always,
+        results.stateOnSuccess().orElse(always),
         context.validation().warnings(),
         context.now());
   }

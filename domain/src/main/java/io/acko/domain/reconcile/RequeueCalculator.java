@@ -24,7 +24,7 @@ import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
@@ -169,8 +169,8 @@ final class RequeueCalculator {
    */
   private static Requeue nextDisruptionPhase(
       ReconcileDecision decision, List<StepOutcome> outcomes, ClusterStatus status, Instant now) {
-    Optional<CurrentDisruption> stored =
-        decision.observed().resource().status().operatorState().disruption().current();
+    Optional<Disruption> stored =
+        decision.observed().resource().status().operatorState().journal().current();
     boolean closedPdb =
         decision.plan().attempts(outcomes).stream()
             .anyMatch(
@@ -181,7 +181,7 @@ final class RequeueCalculator {
     return new Requeue(
         status
             .operatorState()
-            .disruption()
+            .journal()
             .current()
             .filter(next -> closedPdb || stored.filter(next::hasSameTargetAs).isEmpty())
             .filter(next -> now.isBefore(next.startTime().plus(MAX_RECORD_AGE)))
@@ -240,7 +240,7 @@ final class RequeueCalculator {
     DisruptionState disruption = status.operatorState().disruption();
     return decision.plan().steps().isEmpty()
         && disruption.lostNodes().isEmpty()
-        && disruption.cancelled().isEmpty()
+        && disruption.journal().cancelled().isEmpty()
         && status.trueCondition(ConditionType.MIGRATION_COMPLETE).isPresent()
         && status.aerospikeClusterSize().equals(Optional.of(status.pods().size()))
         && status.size() == status.pods().size();

@@ -9,12 +9,5 @@ import java.time.Instant;
  * @param pod the UID of its pod; a recreated pod with the same name runs a different node
  * @param clusterKey the key of the cluster that it left
  * @param since when it was first observed to be missing
- * @param restarted whether the operator restarted the pod and has not repaired it since
  */
-public record LostNode(Uid pod, String clusterKey, Instant since, boolean restarted) {
-
-  /** Creates the entry of a node that the operator did not restart. */
-  public LostNode(Uid pod, String clusterKey, Instant since) {
-    this(pod, clusterKey, since, false);
-  }
-}
+public record LostNode(Uid pod, String clusterKey, Instant since) {}

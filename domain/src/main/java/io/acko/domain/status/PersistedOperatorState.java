@@ -43,6 +43,15 @@ public record PersistedOperatorState(
         sizeIncreaseTime);
   }
 
+  public Journal journal() {
+    return disruption.journal();
+  }
+
+  /** Returns a copy with the given change applied to the journal. */
+  public PersistedOperatorState withJournal(UnaryOperator<Journal> change) {
+    return withDisruption(state -> state.withJournal(change.apply(state.journal())));
+  }
+
   public PersistedOperatorState withDynamicConfig(Optional<DynamicConfigRollout> next) {
     return new PersistedOperatorState(
         disruption, next, operation, hibernation, possibleDataLoss, sizeIncreaseTime);

@@ -77,7 +77,7 @@ class BackupChecksTest {
   @Test
   void backupThatStartsBeforeTheConfirmationCancelsTheRestart() {
     cluster.reconcile();
-    assertThat(cluster.operatorState().disruption().current()).isPresent();
+    assertThat(cluster.operatorState().journal().current()).isPresent();
 
     cluster.withBackups(running().getFirst());
     assertThat(removesPod()).isFalse();

@@ -12,7 +12,7 @@ import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupPhase;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.RestartReason;
@@ -243,15 +243,16 @@ record Degradation(String name, Consumer<TestCluster> change) {
   }
 
   private static void busy(TestCluster cluster) {
-    CurrentDisruption other =
-        new CurrentDisruption(
+    Disruption other =
+        new Disruption(
             new DisruptionType.Restart(RestartReason.MANUAL_RESTART),
             new TreeMap<>(Map.of("demo-0-9", new Uid("gone"))),
             true,
             "0LD",
-            Clusters.NOON);
+            Clusters.NOON,
+            Disruption.Stage.STARTED);
     cluster.operatorState(
-        cluster.operatorState().withDisruption(state -> state.withCurrent(other)));
+        cluster.operatorState().withJournal(journal -> journal.withRecorded(other)));
   }
 
   static ClusterSpec with(ClusterSpec spec, String field, boolean value) {

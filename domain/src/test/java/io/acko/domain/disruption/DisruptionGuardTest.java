@@ -11,7 +11,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.PersistedOperatorState;
@@ -98,15 +98,16 @@ class DisruptionGuardTest {
   @Test
   void replacementOfUnreadyPodNeedsNoNewKey() {
     TestCluster cluster = TestCluster.stable(3);
-    CurrentDisruption repair =
-        new CurrentDisruption(
+    Disruption repair =
+        new Disruption(
             new DisruptionType.Repair(RestartReason.POD_SPEC_CHANGED),
             new TreeMap<>(Map.of("demo-0-1", new Uid("one that is gone"))),
             false,
             TestCluster.KEY,
-            Clusters.NOON);
+            Clusters.NOON,
+            Disruption.Stage.STARTED);
     cluster.operatorState(
-        cluster.operatorState().withDisruption(state -> state.withCurrent(repair)));
+        cluster.operatorState().withJournal(journal -> journal.withRecorded(repair)));
     assertThat(against(cluster, LAST_RESTARTS)).doesNotContain(SafetyCheck.KEY_CHANGED);
 
     cluster.pod("demo-0-1").down("starting");

@@ -137,19 +137,10 @@ class DisruptionStateTrackerTest {
   void dropsUnrenewedCurrentDisruption() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.withSpec(TestCluster.changed(cluster.spec())).reconcile();
-    assertThat(cluster.operatorState().disruption().current()).isPresent();
-    assertThat(
-            DisruptionStateTracker.withoutUnstartedDisruption(
-                    cluster.operatorState(), cluster.observed())
-                .disruption()
-                .current())
+    assertThat(cluster.operatorState().journal().current()).isPresent();
+    assertThat(cluster.context().withRecordedCancelled().journal().current())
         .isEqualTo(Optional.empty());
     cluster.pod("demo-0-2").terminating();
-    assertThat(
-            DisruptionStateTracker.withoutUnstartedDisruption(
-                    cluster.operatorState(), cluster.observed())
-                .disruption()
-                .current())
-        .isPresent();
+    assertThat(cluster.context().withRecordedCancelled().journal().current()).isPresent();
   }
 }

@@ -127,7 +127,7 @@ class ProtectionTest {
     ClusterSpec next = with(TestCluster.changed(cluster.spec()), "{maxUnavailable: 10%}");
     cluster.withSpec(next);
     IntStream.range(0, 3).forEach(_ -> cluster.reconcile());
-    assertThat(cluster.operatorState().disruption().current())
+    assertThat(cluster.operatorState().journal().current())
         .as(cluster.status().phaseReason())
         .isPresent();
     assertThat(maxUnavailable(cluster)).isZero();

@@ -5,11 +5,10 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LocalPvcs;
-import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.DisruptionType;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Completes the deletion of local PVCs for a planned restart, for example after an operator crash.
@@ -35,13 +34,11 @@ final class PendingPvcDeletions {
   }
 
   private static SortedMap<String, Uid> restarted(ReconcileContext context) {
-    return context
-        .operatorState()
-        .disruption()
-        .current()
-        .filter(one -> one.type() instanceof DisruptionType.Restart)
-        .map(CurrentDisruption::pods)
-        .orElse(Collections.emptySortedMap());
+    SortedMap<String, Uid> pods = new TreeMap<>();
+    context.operatorState().journal().started().stream()
+        .filter(entry -> entry.type() instanceof DisruptionType.Restart)
+        .forEach(entry -> pods.putAll(entry.pods()));
+    return pods;
   }
 
   private static boolean areOthersReady(

@@ -71,7 +71,7 @@ public final class PvcPolicy implements ReconcilePolicy {
             ? topology.forPod(pvc.pod()).isPresent()
             : isScaledDown(context.spec(), topology, pvc)
                 && !hasPod(context.observed(), pvc)
-                && context.operatorState().disruption().scaleDown().isEmpty();
+                && context.operatorState().journal().scaleDown().isEmpty();
     return changes && !pvc.isOfOtherCluster(context.resource().uid()) && !pvc.object().terminating()
         ? Optional.of(
             WriteStep.Annotate.of(pvc.object(), ObjectNames.STALE, String.valueOf(!marked)))
@@ -147,7 +147,7 @@ public final class PvcPolicy implements ReconcilePolicy {
    * stable.
    */
   private static boolean isSafeToDelete(ReconcileContext context) {
-    return context.operatorState().disruption().scaleDown().isEmpty()
+    return context.operatorState().journal().scaleDown().isEmpty()
         && context.operatorState().disruption().scaleDownRollback().isEmpty()
         && context.isStable();
   }

@@ -16,7 +16,7 @@ final class BlockedScaleUp {
 
   static Optional<PolicyResult> of(ReconcileContext context) {
     // Until a scale-down is verified, its PVC may hold the last replica and must not be deleted.
-    if (context.operatorState().disruption().scaleDown().isPresent()) {
+    if (context.operatorState().journal().scaleDown().isPresent()) {
       return Optional.empty();
     }
     List<Rack> racks = context.spec().racks();

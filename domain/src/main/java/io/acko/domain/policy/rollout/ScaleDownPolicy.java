@@ -44,7 +44,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
   private static Optional<PolicyResult> cleanup(ReconcileContext context, RackTopology topology) {
     List<WriteStep> steps =
-        context.operatorState().disruption().scaleDown().isPresent()
+        context.operatorState().journal().scaleDown().isPresent()
             ? List.of()
             : RemovedRackCleanup.of(context, topology);
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));

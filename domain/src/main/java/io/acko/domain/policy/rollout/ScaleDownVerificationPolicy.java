@@ -14,7 +14,8 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
-import io.acko.domain.status.ScaleDownProgress;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.ScaleDownRollback;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
             () ->
                 context
                     .operatorState()
-                    .disruption()
+                    .journal()
                     .scaleDown()
                     .flatMap(scaleDown -> follow(context, scaleDown)))
         .orElseGet(PolicyResult.InSync::new);
@@ -62,8 +63,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   }
 
   /** Does not block while the cluster is unstable, because pods may need a repair first. */
-  private static Optional<PolicyResult> follow(
-      ReconcileContext context, ScaleDownProgress scaleDown) {
+  private static Optional<PolicyResult> follow(ReconcileContext context, Disruption scaleDown) {
     return switch (DisruptionGuard.checkStable(context.safety())) {
       case SafetyResult.Unsafe _ -> Optional.empty();
       case SafetyResult.Safe _ ->
@@ -75,18 +75,18 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   }
 
   /** Removing a pod that was not ready cannot change the record counts. */
-  private static Optional<String> missing(ReconcileContext context, ScaleDownProgress scaleDown) {
+  private static Optional<String> missing(ReconcileContext context, Disruption scaleDown) {
     return scaleDown.wasReady()
-        ? RecordCountCheck.missing(scaleDown.scaleDown().recordCounts(), context.safety())
+        ? RecordCountCheck.missing(removal(scaleDown).recordCounts(), context.safety())
         : Optional.empty();
   }
 
   private static PolicyResult rollBack(
-      ReconcileContext context, ScaleDownProgress scaleDown, String missing) {
+      ReconcileContext context, Disruption scaleDown, String missing) {
     ScaleDownRollback rollback =
         new ScaleDownRollback(
-            scaleDown.scaleDown().statefulSet(),
-            scaleDown.scaleDown().replicas(),
+            removal(scaleDown).statefulSet(),
+            removal(scaleDown).replicas(),
             missing,
             context.resource().generation());
     return new PolicyResult.Wait(
@@ -99,12 +99,11 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
         Optional.of(
             context
                 .operatorState()
-                .withDisruption(
-                    state ->
-                        state.withoutScaleDown().withScaleDownRollback(Optional.of(rollback)))));
+                .withJournal(journal -> journal.without(scaleDown::equals))
+                .withDisruption(state -> state.withScaleDownRollback(Optional.of(rollback)))));
   }
 
-  private static PolicyResult clearSeeds(ReconcileContext context, ScaleDownProgress scaleDown) {
+  private static PolicyResult clearSeeds(ReconcileContext context, Disruption scaleDown) {
     List<HostAndPort> seeds =
         scaleDown.pods().keySet().stream().flatMap(pod -> seeds(context, scaleDown, pod)).toList();
     WriteStep clearSeeds =
@@ -115,18 +114,23 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
     return new PolicyResult.Apply(
         List.of(clearSeeds),
         Optional.empty(),
-        Optional.of(context.operatorState().withDisruption(state -> state.withoutScaleDown())));
+        Optional.of(
+            context.operatorState().withJournal(journal -> journal.without(scaleDown::equals))));
   }
 
   private static Stream<HostAndPort> seeds(
-      ReconcileContext context, ScaleDownProgress scaleDown, String pod) {
+      ReconcileContext context, Disruption scaleDown, String pod) {
     Rack rack =
         context
             .topology()
-            .named(scaleDown.scaleDown().statefulSet())
+            .named(removal(scaleDown).statefulSet())
             .flatMap(RackStatefulSet::rack)
             .orElse(Rack.IMPLICIT);
     int port = ServerConfig.of(context.spec(), rack).heartbeatPort();
     return context.names().podAddresses(pod).stream().map(host -> new HostAndPort(host, port));
+  }
+
+  private static DisruptionType.ScaleDown removal(Disruption scaleDown) {
+    return (DisruptionType.ScaleDown) scaleDown.type();
   }
 }

@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.CapacityChecks;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.OrphanNodes;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.SafetyResult;
@@ -96,10 +95,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
                     new WriteStep.SendInfoCommands(
                         context.names().self(), List.of(node), servers.commands(node.pod())))
             .toList();
-    Optional<PersistedOperatorState> same =
-        Optional.of(
-            DisruptionStateTracker.withoutUnstartedDisruption(
-                context.operatorState(), context.observed()));
+    Optional<PersistedOperatorState> same = Optional.of(context.withRecordedCancelled());
     return new PolicyResult.Apply(steps, same, same);
   }
 

@@ -11,7 +11,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     PersistedOperatorState storedState = context.operatorState();
     List<WriteStep> steps =
-        storedState.disruption().cancelled().stream()
+        storedState.journal().cancelled().stream()
             .flatMap(one -> named(one, context.observed()))
             .distinct()
             .flatMap(ref -> seen(context, ref).map(seen -> fence(ref, seen)).stream())
@@ -42,11 +42,13 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
         : new PolicyResult.Apply(
             steps,
             Optional.empty(),
-            Optional.of(storedState.withDisruption(state -> state.withCancelled(List.of()))));
+            Optional.of(
+                storedState.withJournal(
+                    journal -> journal.without(journal.cancelled()::contains))));
   }
 
   /** A repair may start by deleting the PVCs of its pod. */
-  private static Stream<ObjectRef> named(CurrentDisruption cancelled, ObservedCluster observed) {
+  private static Stream<ObjectRef> named(Disruption cancelled, ObservedCluster observed) {
     Stream<ObjectRef> pvcs =
         ClusterPvcs.of(observed).all().stream()
             .filter(

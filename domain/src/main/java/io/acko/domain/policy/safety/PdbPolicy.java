@@ -87,7 +87,7 @@ public final class PdbPolicy implements ReconcilePolicy {
 
   /** Keeps a pending disruption that is awaiting confirmation. */
   private static PolicyResult kept(ReconcileContext context, List<WriteStep> steps) {
-    return steps.isEmpty() || context.operatorState().disruption().current().isEmpty()
+    return steps.isEmpty() || context.operatorState().journal().current().isEmpty()
         ? PolicyResult.of(steps)
         : new PolicyResult.Apply(steps, Optional.of(context.operatorState()), Optional.empty());
   }

@@ -1,7 +1,6 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.FailedSafetyCheck;
 import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.SafetyCheck;
@@ -17,9 +16,8 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.status.ScaleDownProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,12 +65,12 @@ record BlockedDisruption(String reason, String message) {
   }
 
   private static Optional<BlockedDisruption> waiting(StatusInput input) {
-    Optional<CurrentDisruption> started =
+    Optional<Disruption> started =
         input
             .operatorState()
-            .disruption()
+            .journal()
             .current()
-            .filter(one -> DisruptionProgress.hasStarted(one, input.observed()));
+            .filter(one -> one.stage() == Disruption.Stage.STARTED);
     return started.isPresent()
         ? restartFailure(input, started.get())
         : firstWait(input)
@@ -88,7 +86,7 @@ record BlockedDisruption(String reason, String message) {
 
   /** Reports recreated pods that fail to start, because the next pod would fail too. */
   private static Optional<BlockedDisruption> restartFailure(
-      StatusInput input, CurrentDisruption disruption) {
+      StatusInput input, Disruption disruption) {
     String problems =
         input.observed().pods().stream()
             .filter(pod -> disruption.pods().containsKey(pod.name()))
@@ -136,10 +134,8 @@ record BlockedDisruption(String reason, String message) {
     return blocked.status() == Status.TRUE && !SafetyCheck.isExpectedWait(blocked.reason());
   }
 
-  /** Returns the start times of the current disruption and scale-down. */
+  /** Returns the start times of the open disruptions. */
   static Stream<Instant> since(PersistedOperatorState state) {
-    return Stream.concat(
-        state.disruption().current().map(CurrentDisruption::startTime).stream(),
-        state.disruption().scaleDown().map(ScaleDownProgress::startTime).stream());
+    return state.journal().active().stream().map(Disruption::startTime);
   }
 }

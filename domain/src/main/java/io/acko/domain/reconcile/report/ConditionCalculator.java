@@ -249,7 +249,7 @@ final class ConditionCalculator {
   /** A recorded restart can still be cancelled, so it counts only once a pod has been removed. */
   private Optional<String> startedRestart() {
     return Stream.of(input.operatorState(), input.observed().resource().status().operatorState())
-        .flatMap(state -> state.disruption().current().stream())
+        .flatMap(state -> state.journal().current().stream())
         .filter(
             current ->
                 input.removedPod() || DisruptionProgress.hasStarted(current, input.observed()))
@@ -271,7 +271,7 @@ final class ConditionCalculator {
   private boolean isRestartFinished() {
     DisruptionState state = input.operatorState().disruption();
     Set<String> ignored = input.safety().ignored();
-    return state.current().isEmpty()
+    return state.journal().current().isEmpty()
         && state.lostNodes().isEmpty()
         && ignored.containsAll(health.outdated())
         && health.unobservedStatefulSet().isEmpty()

@@ -6,7 +6,6 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PossibleDataLoss;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -77,12 +76,8 @@ record DataRisk(Status status, String reason, String message) {
                   + " the last replica of a record."));
     }
     boolean planned =
-        state
-            .current()
-            .filter(one -> one.type() instanceof DisruptionType.Restart)
-            .filter(one -> one.pods().keySet().containsAll(lost))
-            .filter(_ -> input.observed().pods().stream().noneMatch(DataRisk::hasFailed))
-            .isPresent();
+        lost.stream().allMatch(state.journal()::restarts)
+            && input.observed().pods().stream().noneMatch(DataRisk::hasFailed);
     return RestartDowntime.describe(input.observed().resource(), state)
         .filter(_ -> planned)
         .map(downtime -> new DataRisk(Status.FALSE, RECORDS_UNAVAILABLE, left + ". " + downtime))

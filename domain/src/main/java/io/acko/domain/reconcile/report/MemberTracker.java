@@ -6,11 +6,9 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
-import io.acko.domain.status.CurrentDisruption;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.Member.State;
 import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.status.ScaleDownProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -138,14 +136,8 @@ final class MemberTracker {
   /** Returns the UIDs under which a restart or a removal of the pod is recorded. */
   private Stream<Uid> targets(String name) {
     return states.stream()
-        .map(PersistedOperatorState::disruption)
-        .flatMap(
-            state ->
-                Stream.concat(
-                    Stream.concat(state.current().stream(), state.cancelled().stream())
-                        .map(CurrentDisruption::pods),
-                    state.scaleDown().stream().map(ScaleDownProgress::pods)))
-        .flatMap(pods -> Stream.ofNullable(pods.get(name)));
+        .flatMap(state -> state.journal().entries().stream())
+        .flatMap(entry -> Stream.ofNullable(entry.pods().get(name)));
   }
 
   private Optional<ObservedPod> running(String name, Uid uid) {

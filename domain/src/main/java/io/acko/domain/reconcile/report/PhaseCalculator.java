@@ -9,7 +9,7 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -185,8 +185,8 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
 
   private static boolean isUnfinished(PersistedOperatorState state) {
     return !state.disruption().lostNodes().isEmpty()
-        || state.disruption().scaleDown().isPresent()
-        || !state.disruption().cancelled().isEmpty();
+        || state.journal().scaleDown().isPresent()
+        || !state.journal().cancelled().isEmpty();
   }
 
   /** Returns the phase of the pending work, whether or not that work is blocked. */
@@ -194,7 +194,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     if (DynamicConfigFailure.of(input).isPresent()) {
       return ClusterPhase.CONFIG_DEGRADED;
     }
-    if (input.operatorState().disruption().scaleDown().isPresent()) {
+    if (input.operatorState().journal().scaleDown().isPresent()) {
       return ClusterPhase.SCALING_DOWN;
     }
     if (input.observed().resource().isHibernatedOrResuming()) {
@@ -202,8 +202,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
           ? ClusterPhase.SCALING_DOWN
           : ClusterPhase.SCALING_UP;
     }
-    Optional<DisruptionType> type =
-        input.operatorState().disruption().current().map(CurrentDisruption::type);
+    Optional<DisruptionType> type = input.operatorState().journal().current().map(Disruption::type);
     if (type.isPresent()) {
       return switch (type.get()) {
         case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> ClusterPhase.SCALING_DOWN;

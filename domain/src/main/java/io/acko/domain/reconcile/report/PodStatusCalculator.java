@@ -7,7 +7,7 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
@@ -161,7 +161,7 @@ final class PodStatusCalculator {
   private static Optional<LastRestart> lastRestart(StatusInput input, ObservedPod pod) {
     PersistedOperatorState known = input.observed().resource().status().operatorState();
     return known
-        .disruption()
+        .journal()
         .current()
         .filter(one -> wasReplaced(pod, one))
         .flatMap(
@@ -173,7 +173,7 @@ final class PodStatusCalculator {
                     .flatMap(PodStatus::lastRestart));
   }
 
-  private static boolean wasReplaced(ObservedPod pod, CurrentDisruption disruption) {
+  private static boolean wasReplaced(ObservedPod pod, Disruption disruption) {
     return Optional.ofNullable(disruption.pods().get(pod.name()))
         .filter(uid -> !uid.equals(pod.uid()))
         .isPresent();

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.DisruptionProgress;
 import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -80,11 +79,7 @@ final class ProgressCalculator {
   }
 
   private void findPods() {
-    state
-        .current()
-        .filter(one -> DisruptionProgress.hasStarted(one, observed))
-        .ifPresent(one -> active.addAll(one.pods().keySet()));
-    state.scaleDown().ifPresent(one -> active.addAll(one.pods().keySet()));
+    state.journal().started().forEach(entry -> active.addAll(entry.pods().keySet()));
     pending.addAll(active);
     if (input.operatorState().dynamicConfig().isEmpty()) {
       pending.addAll(health.outdated());
@@ -161,8 +156,7 @@ final class ProgressCalculator {
   private int finishedPods() {
     DisruptionState earlier = before.operatorState().disruption();
     Map<String, Uid> disrupted = new TreeMap<>();
-    earlier.current().ifPresent(one -> disrupted.putAll(one.pods()));
-    earlier.scaleDown().ifPresent(one -> disrupted.putAll(one.pods()));
+    earlier.journal().active().forEach(entry -> disrupted.putAll(entry.pods()));
     Set<String> finished = new TreeSet<>();
     disrupted.forEach(
         (pod, uid) -> {
@@ -198,7 +192,7 @@ final class ProgressCalculator {
     }
     return stored
         .filter(time -> !time.isAfter(input.now()))
-        .or(() -> state.current().filter(_ -> active.isEmpty()).map(_ -> input.now()));
+        .or(() -> state.journal().current().filter(_ -> active.isEmpty()).map(_ -> input.now()));
   }
 
   /** Migrations start again when a missing pod joins, so only those of the full cluster count. */

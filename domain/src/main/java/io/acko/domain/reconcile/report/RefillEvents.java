@@ -9,7 +9,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
@@ -87,10 +87,10 @@ final class RefillEvents {
         state.operation().filter(OperationState::isInProgress).stream()
             .map(OperationState::pendingPods);
     Stream<Map<String, Uid>> replaced =
-        state.disruption().current().filter(_ -> spec.lifecycle().refillsOnRestart()).stream()
+        state.journal().current().filter(_ -> spec.lifecycle().refillsOnRestart()).stream()
             // A pod whose volume was lost returns empty anyway.
             .filter(one -> !one.type().equals(new DisruptionType.Repair(RestartReason.NODE_GONE)))
-            .map(CurrentDisruption::pods);
+            .map(Disruption::pods);
     return Stream.concat(requested, replaced)
         .flatMap(pods -> Stream.ofNullable(pods.get(restart.pod())))
         .anyMatch(uid -> !uid.equals(restart.uid()));

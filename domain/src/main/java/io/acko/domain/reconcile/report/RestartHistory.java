@@ -94,7 +94,7 @@ final class RestartHistory {
   private PodRestart replaced(ObservedPod pod) {
     return before
         .operatorState()
-        .disruption()
+        .journal()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
         .flatMap(

@@ -96,8 +96,7 @@ final class RolloutEvents {
   static Optional<String> deferralReason(ClusterStatus status) {
     DisruptionState state = status.operatorState().disruption();
     boolean recovering =
-        state.current().isPresent()
-            || state.scaleDown().isPresent()
+        !state.journal().active().isEmpty()
             || (status.trueCondition(ConditionType.RESTARTING).isPresent()
                 && !state.lostNodes().isEmpty());
     boolean blocked =

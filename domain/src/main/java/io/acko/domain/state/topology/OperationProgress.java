@@ -145,7 +145,7 @@ public final class OperationProgress {
 
   private Optional<Instant> recreatedAt(ObservedPod pod) {
     return operatorState
-        .disruption()
+        .journal()
         .current()
         .filter(one -> one.pods().containsKey(pod.name()))
         .map(one -> one.startTime())

@@ -15,7 +15,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
@@ -123,8 +123,8 @@ class PendingPvcDeletionsTest {
   }
 
   private static TestCluster restarting(DisruptionType purpose, String pod, String storageClass) {
-    CurrentDisruption recorded =
-        new CurrentDisruption(
+    Disruption recorded =
+        new Disruption(
             purpose,
             new TreeMap<>(Map.of(pod, new Uid("uid-" + pod))),
             true,
@@ -132,7 +132,7 @@ class PendingPvcDeletionsTest {
             Clusters.NOON.minus(Duration.ofSeconds(20)));
     TestCluster cluster = TestCluster.stable(PvcFixtures.local(3, storageClass, true)).withPvcs();
     PersistedOperatorState stable = cluster.context().operatorState();
-    return cluster.operatorState(stable.withDisruption(state -> state.withCurrent(recorded)));
+    return cluster.operatorState(stable.withJournal(journal -> journal.withRecorded(recorded)));
   }
 
   private static List<WriteStep> steps(TestCluster cluster) {

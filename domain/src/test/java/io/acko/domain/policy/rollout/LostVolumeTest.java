@@ -43,7 +43,7 @@ class LostVolumeTest {
         .extracting(WriteStep::target)
         .extracting(ObjectRef::name)
         .containsExactly(CLAIM.name(), POD);
-    assertThat(cluster.operatorState().disruption().current().orElseThrow().type())
+    assertThat(cluster.operatorState().journal().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Repair(RestartReason.NODE_GONE));
   }
 

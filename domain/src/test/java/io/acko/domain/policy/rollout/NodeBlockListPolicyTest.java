@@ -102,7 +102,7 @@ class NodeBlockListPolicyTest {
   void movesOnlyAfterConfirmation() {
     TestCluster cluster = blocking("b");
     assertThat(taken(cluster.reconcile())).isEmpty();
-    assertThat(cluster.operatorState().disruption().current().orElseThrow().type())
+    assertThat(cluster.operatorState().journal().current().orElseThrow().type())
         .isEqualTo(new DisruptionType.Restart(RestartReason.NODE_BLOCKED));
     cluster.later(SOON);
     assertThat(taken(cluster.reconcile())).as("evictions are blocked first").isEmpty();

@@ -131,11 +131,11 @@ class OnDemandRestartPolicyTest {
     TestCluster cluster = asked(3);
     assertThat(taken(cluster.reconcile())).isEmpty();
     assertThat(run(cluster).pendingPods()).containsOnlyKeys("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(cluster.operatorState().disruption().current())
+    assertThat(cluster.operatorState().journal().current())
         .as("the ConfigMap gets its copy of the operation first")
         .isEmpty();
     assertThat(taken(cluster.reconcile())).isEmpty();
-    assertThat(cluster.operatorState().disruption().current().orElseThrow().pods())
+    assertThat(cluster.operatorState().journal().current().orElseThrow().pods())
         .containsOnlyKeys("demo-0-2");
   }
 
@@ -226,7 +226,7 @@ class OnDemandRestartPolicyTest {
 
   /** The unhealthy pod is deleted rather than evicted. */
   private static List<String> removedFirst(TestCluster cluster) {
-    assertThat(cluster.operatorState().disruption().current().orElseThrow().pods())
+    assertThat(cluster.operatorState().journal().current().orElseThrow().pods())
         .containsOnlyKeys("demo-0-2");
     return List.of();
   }
@@ -288,7 +288,7 @@ class OnDemandRestartPolicyTest {
     cluster.withSpec(withoutOperation(cluster.spec()));
     assertThat(takenWithin(cluster, LONG)).isEmpty();
     assertThat(cluster.operatorState().operation()).isEmpty();
-    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().journal().current()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
   }
 

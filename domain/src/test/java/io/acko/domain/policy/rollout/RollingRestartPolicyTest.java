@@ -20,7 +20,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,17 +110,17 @@ class RollingRestartPolicyTest {
     TestCluster cluster = changed(3);
     ReconcileDecision first = cluster.reconcile();
     assertThat(first.plan().steps()).isEmpty();
-    CurrentDisruption announced = cluster.operatorState().disruption().current().orElseThrow();
+    Disruption announced = cluster.operatorState().journal().current().orElseThrow();
     assertThat(announced.pods()).containsOnlyKeys("demo-0-2");
     assertThat(announced.clusterKey()).isEqualTo(TestCluster.KEY);
 
     cluster.later(Duration.ofSeconds(4));
     assertThat(taken(cluster.reconcile().plan())).as("too soon").isEmpty();
-    assertThat(cluster.operatorState().disruption().current()).contains(announced);
+    assertThat(cluster.operatorState().journal().current()).contains(announced);
 
     cluster.later(Duration.ofSeconds(2));
     assertThat(taken(cluster.reconcile().plan())).containsExactly("demo-0-2");
-    assertThat(cluster.operatorState().disruption().current()).contains(announced);
+    assertThat(cluster.operatorState().journal().current()).contains(announced);
   }
 
   @Test
@@ -130,7 +130,7 @@ class RollingRestartPolicyTest {
     cluster.later(Duration.ofSeconds(1)).reconcile();
     cluster.joined("5EEE").later(SOON);
     assertThat(taken(cluster.reconcile().plan())).isEmpty();
-    assertThat(cluster.operatorState().disruption().current().orElseThrow().clusterKey())
+    assertThat(cluster.operatorState().journal().current().orElseThrow().clusterKey())
         .isEqualTo("5EEE");
     cluster.later(SOON);
     assertThat(taken(cluster.reconcile().plan())).containsExactly("demo-0-2");
@@ -141,10 +141,10 @@ class RollingRestartPolicyTest {
     TestCluster cluster = changed(3);
     ClusterSpec before = Clusters.spec(3);
     cluster.reconcile();
-    assertThat(cluster.operatorState().disruption().current()).isPresent();
+    assertThat(cluster.operatorState().journal().current()).isPresent();
     cluster.withSpec(before);
     assertThat(takenWithin(cluster, Duration.ofSeconds(2))).isEmpty();
-    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().journal().current()).isEmpty();
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).isEmpty();
   }
 
@@ -160,7 +160,7 @@ class RollingRestartPolicyTest {
     }
     assertThat(order).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
     cluster.later(SOON).reconcile();
-    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().journal().current()).isEmpty();
     assertThat(cluster.operatorState().disruption().lostNodes()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().pods().get("demo-0-0").lastRestart()).isPresent();
@@ -478,7 +478,7 @@ class RollingRestartPolicyTest {
     cluster.joined("A1").withSpec(TestCluster.changed(cluster.spec()));
     cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "90");
     takenWithin(cluster, Duration.ofMinutes(1));
-    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().journal().current()).isEmpty();
 
     assertThat(firstStep(cluster.joined("A1")).target().name()).isEqualTo("demo-0-1");
   }
@@ -549,7 +549,7 @@ class RollingRestartPolicyTest {
         .hasValueSatisfying(at -> assertThat(at).isBeforeOrEqualTo(cluster.now().plus(pause)));
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
         .contains("demo-pdb");
-    assertThat(cluster.operatorState().disruption().current()).as("still pending").isPresent();
+    assertThat(cluster.operatorState().journal().current()).as("still pending").isPresent();
   }
 
   @Test

@@ -62,7 +62,7 @@ class ScaleDownPolicyTest {
     }
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().journal().current()).isEmpty();
   }
 
   @Test
@@ -257,11 +257,11 @@ class ScaleDownPolicyTest {
   void revertingSizeCancelsScaleDown() {
     TestCluster cluster = scalingDown(5, 3);
     cluster.reconcile();
-    assertThat(cluster.operatorState().disruption().current().map(one -> one.type()))
+    assertThat(cluster.operatorState().journal().current().map(one -> one.type()))
         .containsInstanceOf(DisruptionType.ScaleDown.class);
     cluster.withSpec(TestCluster.spec(5));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
-    assertThat(cluster.operatorState().disruption().current()).isEmpty();
+    assertThat(cluster.operatorState().journal().current()).isEmpty();
   }
 
   /** An unready pod may hold the last replica. */

@@ -161,9 +161,9 @@ class ScaleDownVerificationPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A1");
     cluster.pod("demo-0-0").unreachable();
     cluster.reconcile();
-    assertThat(cluster.operatorState().disruption().scaleDown()).isPresent();
+    assertThat(cluster.operatorState().journal().scaleDown()).isPresent();
     cluster.withSpec(TestCluster.spec(4)).replicas("demo-0", 4).reconcile();
-    assertThat(cluster.operatorState().disruption().scaleDown()).isEmpty();
+    assertThat(cluster.operatorState().journal().scaleDown()).isEmpty();
   }
 
   /** The restart waits for the scale-down, not the reverse. */

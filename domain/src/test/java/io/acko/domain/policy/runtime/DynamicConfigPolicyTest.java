@@ -186,7 +186,7 @@ class DynamicConfigPolicyTest {
       assertThat(cluster.status().phaseReason()).doesNotContainIgnoringCase("restart");
       assertThat(cluster.status().progress()).isEmpty();
       assertThat(cluster.status().pendingRestartPods()).isEmpty();
-      assertThat(cluster.operatorState().disruption().current()).isEmpty();
+      assertThat(cluster.operatorState().journal().current()).isEmpty();
       cluster.later(SOON);
     }
     assertThat(waits)

@@ -28,7 +28,7 @@ class LateWriteFencingPolicyTest {
     TestCluster cluster = TestCluster.stable(3).withSpec(desired);
     cluster.reconcile();
     cluster.reconcile();
-    assertThat(cluster.operatorState().disruption().current()).isPresent();
+    assertThat(cluster.operatorState().journal().current()).isPresent();
     return cluster;
   }
 
@@ -52,7 +52,7 @@ class LateWriteFencingPolicyTest {
     TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(2));
 
     assertThat(actions(cluster)).containsExactly("revoke " + POD, "take " + SET);
-    assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
+    assertThat(cluster.operatorState().journal().cancelled()).isEmpty();
   }
 
   @Test
@@ -77,7 +77,7 @@ class LateWriteFencingPolicyTest {
       assertThat(cluster.later(LONG).reconcile(new StepOutcome.Conflict("changed")).plan().steps())
           .noneMatch(WriteStep::disrupts);
     }
-    assertThat(cluster.operatorState().disruption().cancelled()).isNotEmpty();
+    assertThat(cluster.operatorState().journal().cancelled()).isNotEmpty();
   }
 
   @Test
@@ -89,10 +89,10 @@ class LateWriteFencingPolicyTest {
   void skipsTargetsThatAreGone() {
     TestCluster cluster = announcing(CHANGED).withSpec(TestCluster.spec(3));
     cluster.reconcile();
-    assertThat(cluster.operatorState().disruption().cancelled()).isNotEmpty();
+    assertThat(cluster.operatorState().journal().cancelled()).isNotEmpty();
 
     assertThat(actions(cluster.without(POD.name()))).isEmpty();
-    assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
+    assertThat(cluster.operatorState().journal().cancelled()).isEmpty();
   }
 
   @Test
@@ -112,7 +112,7 @@ class LateWriteFencingPolicyTest {
 
     cluster.replicas(SET.name(), 2).reconcile();
 
-    assertThat(cluster.operatorState().disruption().scaleDown()).isPresent();
-    assertThat(cluster.operatorState().disruption().cancelled()).isEmpty();
+    assertThat(cluster.operatorState().journal().scaleDown()).isPresent();
+    assertThat(cluster.operatorState().journal().cancelled()).isEmpty();
   }
 }

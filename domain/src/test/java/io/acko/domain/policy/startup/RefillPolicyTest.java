@@ -109,7 +109,7 @@ class RefillPolicyTest {
     assertThat(ScaleDowns.next(cluster, Duration.ofMinutes(1)))
         .singleElement()
         .matches(step -> step.removesPod() && step.target().name().equals(POD));
-    assertThat(cluster.operatorState().disruption().current().orElseThrow().refill()).isPresent();
+    assertThat(cluster.operatorState().journal().current().orElseThrow().refill()).isPresent();
   }
 
   @Test
@@ -173,7 +173,7 @@ class RefillPolicyTest {
                 assertThat(
                         recorded
                             .state()
-                            .disruption()
+                            .journal()
                             .current()
                             .orElseThrow()
                             .refill()

@@ -47,10 +47,10 @@ class RolloutEventsTest {
   void restartCancelledBeforeFirstPodEmitsNoRestartEvents() {
     ClusterSpec original = cluster.spec();
     cluster.withSpec(TestCluster.changed(original));
-    for (int i = 0; i < 5 && cluster.operatorState().disruption().current().isEmpty(); i++) {
+    for (int i = 0; i < 5 && cluster.operatorState().journal().current().isEmpty(); i++) {
       reconcile(1);
     }
-    assertThat(cluster.operatorState().disruption().current()).isPresent();
+    assertThat(cluster.operatorState().journal().current()).isPresent();
     cluster.withSpec(original);
     reconcile(10);
 

@@ -94,7 +94,7 @@ final class RestartWaiter {
       case IN_PROGRESS -> Optional.empty();
       case ERROR -> Optional.of(new Result(FAILED, "failed to restart: " + run.message()));
       case COMPLETED ->
-          disruption.current().isEmpty() && disruption.lostNodes().isEmpty()
+          disruption.journal().current().isEmpty() && disruption.lostNodes().isEmpty()
               ? Optional.of(
                   new Result(
                       0,

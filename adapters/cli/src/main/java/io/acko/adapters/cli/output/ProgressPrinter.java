@@ -77,7 +77,7 @@ public final class ProgressPrinter {
     // The checks for the next pod fail as long as the current one is down.
     return status
         .operatorState()
-        .disruption()
+        .journal()
         .current()
         .filter(one -> one.type() instanceof DisruptionType.Restart)
         .filter(_ -> problems.isEmpty() && whole.contains(" is waiting: "))

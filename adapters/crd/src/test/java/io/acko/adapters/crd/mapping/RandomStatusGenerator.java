@@ -22,13 +22,14 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
@@ -43,7 +44,6 @@ import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
-import io.acko.domain.status.ScaleDownProgress;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
@@ -139,25 +139,16 @@ final class RandomStatusGenerator {
 
   private PersistedOperatorState operatorState() {
     TreeMap<String, LostNode> lost = new TreeMap<>();
-    some(this::text)
-        .forEach(
-            name ->
-                lost.put(
-                    name, new LostNode(new Uid(text()), text(), time(), random.nextBoolean())));
+    some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
     return new PersistedOperatorState(
         new DisruptionState(
             maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),
             lost,
-            maybe(this::pendingDisruption),
-            maybe(
-                () ->
-                    new ScaleDownProgress(
-                        scaleDown(), uids(), random.nextBoolean(), text(), time())),
+            new Journal(some(this::pendingDisruption).toList()),
             maybe(
                 () ->
                     new ScaleDownRollback(
                         text(), count(), text(), random.nextLong(1_000_000_000_000L))),
-            some(this::pendingDisruption).toList(),
             new TreeMap<>(Map.of(text(), text())),
             maybe(
                 () ->
@@ -188,8 +179,14 @@ final class RandomStatusGenerator {
         new TreeMap<>(Map.of(text(), text())));
   }
 
-  private CurrentDisruption pendingDisruption() {
-    return new CurrentDisruption(disruptionType(), uids(), random.nextBoolean(), text(), time());
+  private Disruption pendingDisruption() {
+    return new Disruption(
+        disruptionType(),
+        uids(),
+        random.nextBoolean(),
+        text(),
+        time(),
+        one(Disruption.Stage.values()));
   }
 
   private OperationState operation() {

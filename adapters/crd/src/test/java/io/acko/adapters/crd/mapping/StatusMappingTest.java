@@ -135,15 +135,14 @@ class StatusMappingTest {
     JsonObject stored =
         JsonConverter.parseObject(
             """
-        {"disruption": {"lastStable": 7, "lostNodes": {"demo-0-1": "?"}, "cancelled": [1],
-          "current": {"type": "Restart", "reason": "Unknown"}}}
+        {"disruption": {"lastStable": 7, "lostNodes": {"demo-0-1": "?"},
+          "journal": [1, {"type": "Restart", "reason": "Unknown"}]}}
         """);
 
     DisruptionState state = StatusMapping.read(stored).operatorState().disruption();
 
     assertThat(state.lastStable()).isEmpty();
-    assertThat(state.current()).isEmpty();
-    assertThat(state.cancelled()).isEmpty();
+    assertThat(state.journal().entries()).isEmpty();
     assertThat(state.lostNodes()).containsOnlyKeys("demo-0-1");
   }
 

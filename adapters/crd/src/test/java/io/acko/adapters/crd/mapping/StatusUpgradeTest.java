@@ -47,11 +47,9 @@ class StatusUpgradeTest {
            "pendingDeletions": ["20260101T020000Z-nightly-1-aaaaa"]}
           """);
 
-  /** A copy of a template, fields that only ACKO fills, and fields that only a restart uses. */
+  /** A copy of a template, and fields that only ACKO fills. */
   private static final Pattern NOT_GENERATED =
-      Pattern.compile(
-          "templateSnapshot.spec|initializedVolumes|dirtyVolumes|status.endpoints"
-              + "|scaleDown.(refill|reason)");
+      Pattern.compile("templateSnapshot.spec|initializedVolumes|dirtyVolumes|status.endpoints");
 
   /** Writes random statuses that together contain every field and every constant. */
   @BeforeAll

@@ -11,7 +11,7 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
@@ -113,15 +113,14 @@ public final class ConfirmationOracle implements Oracle {
     // A hibernating pod is listed first in the pending disruption, then in the hibernation state.
     List<String> now =
         Stream.concat(
-                operatorState.disruption().current().map(CurrentDisruption::pods).stream(),
+                operatorState.journal().current().map(Disruption::pods).stream(),
                 operatorState.hibernation().map(HibernationState::memberPods).stream())
             .map(Map::values)
             .flatMap(Collection::stream)
             .map(Uid::text)
             .toList();
     recorded.keySet().retainAll(now);
-    recordedKey =
-        operatorState.disruption().current().map(CurrentDisruption::clusterKey).orElse("");
+    recordedKey = operatorState.journal().current().map(Disruption::clusterKey).orElse("");
     if (recorded.isEmpty()) {
       settings = clockChangesAtObservation;
     }

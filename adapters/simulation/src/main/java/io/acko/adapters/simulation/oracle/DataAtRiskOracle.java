@@ -166,7 +166,7 @@ public final class DataAtRiskOracle implements Oracle {
     StableClusterSnapshot stable = before.disruption().lastStable().orElseThrow();
     // A pod that is scaled down takes its records out of the cluster, even if its PVC is kept.
     Set<String> removed =
-        after.disruption().scaleDown().map(one -> one.pods().keySet()).orElse(Set.of());
+        after.journal().scaleDown().map(one -> one.pods().keySet()).orElse(Set.of());
     long intact =
         members.stream()
             .filter(one -> !hasLostStorage(one))

@@ -94,7 +94,7 @@ final class DeletesWorkload {
   private boolean isRestarting() {
     return env.user()
         .cluster()
-        .flatMap(cluster -> cluster.clusterStatus().operatorState().disruption().current())
+        .flatMap(cluster -> cluster.clusterStatus().operatorState().journal().current())
         .isPresent();
   }
 

@@ -165,7 +165,7 @@ final class RevertWorkload {
             .orElseThrow()
             .clusterStatus()
             .operatorState()
-            .disruption()
+            .journal()
             .current()
             .isEmpty();
     if (quiet && !spec.isHibernated() && new TrueClusterHealth(env).isHealthy()) {

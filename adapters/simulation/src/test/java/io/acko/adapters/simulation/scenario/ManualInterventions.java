@@ -89,7 +89,7 @@ final class ManualInterventions {
   private boolean isAnnounced() {
     return env.user()
         .cluster()
-        .filter(one -> one.clusterStatus().operatorState().disruption().current().isPresent())
+        .filter(one -> one.clusterStatus().operatorState().journal().current().isPresent())
         .isPresent();
   }
 

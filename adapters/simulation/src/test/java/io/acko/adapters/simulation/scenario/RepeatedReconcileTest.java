@@ -91,7 +91,7 @@ class RepeatedReconcileTest {
     Optional<PersistedOperatorState> operatorState =
         env.user().cluster().map(one -> one.clusterStatus().operatorState());
     return List.of(
-        operatorState.flatMap(state -> state.disruption().current()),
+        operatorState.flatMap(state -> state.journal().current()),
         operatorState.flatMap(PersistedOperatorState::dynamicConfig),
         waitsForObservedGeneration(env),
         env.user().pods().stream().map(pod -> pod.terminating()).toList(),

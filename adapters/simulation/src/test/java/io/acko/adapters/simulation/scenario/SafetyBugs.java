@@ -24,7 +24,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.Optional;
@@ -154,13 +154,14 @@ final class SafetyBugs {
         operatorState ->
             operatorState
                 .disruption()
-                .current()
-                .map(one -> operatorState.withDisruption(state -> state.withCurrent(older(one))))
+                .journal()
+                .recorded()
+                .map(one -> operatorState.withJournal(journal -> journal.withRecorded(older(one))))
                 .orElse(operatorState));
   }
 
-  private static CurrentDisruption older(CurrentDisruption one) {
-    return new CurrentDisruption(
+  private static Disruption older(Disruption one) {
+    return new Disruption(
         one.type(),
         one.pods(),
         one.wasReady(),

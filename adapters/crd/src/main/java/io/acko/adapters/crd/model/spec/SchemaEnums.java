@@ -178,6 +178,15 @@ public final class SchemaEnums {
     NODE_LOST
   }
 
+  public enum DisruptionStage {
+    @JsonProperty("Recorded")
+    RECORDED,
+    @JsonProperty("Started")
+    STARTED,
+    @JsonProperty("Cancelled")
+    CANCELLED
+  }
+
   public enum DisruptionType {
     @JsonProperty("Restart")
     RESTART,

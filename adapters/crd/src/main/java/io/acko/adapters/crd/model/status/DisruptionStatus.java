@@ -3,6 +3,7 @@ package io.acko.adapters.crd.model.status;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -22,10 +23,9 @@ record DisruptionStatus(
     @JsonPropertyDescription(
             "Aerospike nodes that have left the cluster since lastStable, by pod name.")
         Map<String, LostNodeStatus> lostNodes,
-    @JsonPropertyDescription("The disruption that is awaiting confirmation or in progress.")
-        Optional<CurrentDisruptionStatus> current,
-    @JsonPropertyDescription("The scale-down step in progress.")
-        Optional<CurrentDisruptionStatus> scaleDown,
+    @JsonPropertyDescription(
+            "The open disruptions, oldest first. Each stays until the cluster is stable or its write is fenced.")
+        List<JournalEntryStatus> journal,
     @JsonPropertyDescription("A scale-down that was rolled back because records were missing.")
         Optional<ScaleDownRollbackStatus> scaleDownRollback,
     @JsonPropertyDescription(
@@ -33,10 +33,6 @@ record DisruptionStatus(
         Optional<DynamicConfigRolloutStatus> dynamicConfig,
     @JsonPropertyDescription("State of the cluster before hibernation, kept until it has resumed.")
         Optional<HibernationStatus> hibernation,
-    @JsonPropertyDescription(
-            "Cancelled disruptions, kept until delayed writes to their targets can no "
-                + "longer succeed.")
-        List<CurrentDisruptionStatus> cancelled,
     @JsonPropertyDescription(
             "Names of the pods that were still outdated after a restart, by pod UID.")
         Map<String, String> ineffectiveRestarts,
@@ -61,12 +57,10 @@ record DisruptionStatus(
         new DisruptionStatus(
             state.lastStable().map(StableSnapshotStatus::of),
             StatusMaps.mapValues(state.lostNodes(), LostNodeStatus::of),
-            state.current().map(CurrentDisruptionStatus::of),
-            state.scaleDown().map(CurrentDisruptionStatus::ofScaleDown),
+            state.journal().entries().stream().map(JournalEntryStatus::of).toList(),
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
             stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
             stored.hibernation().map(HibernationStatus::of),
-            state.cancelled().stream().map(CurrentDisruptionStatus::of).toList(),
             state.ineffectiveRestarts(),
             state.refill().map(RefillStatus::of),
             StatusMaps.mapValues(
@@ -80,10 +74,8 @@ record DisruptionStatus(
         new DisruptionState(
             lastStable.map(StableSnapshotStatus::toDomain),
             StatusMaps.mapValues(lostNodes, LostNodeStatus::toDomain),
-            current.flatMap(CurrentDisruptionStatus::toDomain),
-            scaleDown.flatMap(CurrentDisruptionStatus::toScaleDown),
+            new Journal(journal.stream().flatMap(entry -> entry.toDomain().stream()).toList()),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
-            cancelled.stream().flatMap(entry -> entry.toDomain().stream()).toList(),
             new TreeMap<>(ineffectiveRestarts),
             refill.flatMap(RefillStatus::toDomain),
             StatusMaps.mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()));

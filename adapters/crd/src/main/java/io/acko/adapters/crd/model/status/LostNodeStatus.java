@@ -10,16 +10,13 @@ record LostNodeStatus(
     @JsonPropertyDescription("UID of the Aerospike node's pod.") String podUID,
     @JsonPropertyDescription("Cluster key before the Aerospike node left.") String clusterKey,
     @JsonPropertyDescription("Time at which the Aerospike node was first found missing.")
-        Instant startTime,
-    @JsonPropertyDescription(
-            "Whether the operator restarted the pod. maxIgnorablePods does not apply to such a pod.")
-        boolean restarted) {
+        Instant startTime) {
 
   static LostNodeStatus of(LostNode lost) {
-    return new LostNodeStatus(lost.pod().text(), lost.clusterKey(), lost.since(), lost.restarted());
+    return new LostNodeStatus(lost.pod().text(), lost.clusterKey(), lost.since());
   }
 
   LostNode toDomain() {
-    return new LostNode(new Uid(podUID), clusterKey, startTime, restarted);
+    return new LostNode(new Uid(podUID), clusterKey, startTime);
   }
 }

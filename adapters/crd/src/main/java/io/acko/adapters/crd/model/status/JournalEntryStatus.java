@@ -2,21 +2,25 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
-import io.acko.domain.status.CurrentDisruption;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
-import io.acko.domain.status.ScaleDownProgress;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** A disruption, stored before it starts and until it is complete. */
-record CurrentDisruptionStatus(
+record JournalEntryStatus(
     @JsonPropertyDescription("Type of the disruption.")
         @SchemaFrom(type = SchemaEnums.DisruptionType.class)
         String type,
+    @JsonPropertyDescription(
+            "Whether it awaits confirmation, has stopped its pods, or awaits a fence against delayed writes.")
+        @SchemaFrom(type = SchemaEnums.DisruptionStage.class)
+        String stage,
     @JsonPropertyDescription("Reason for the restart.")
         @SchemaFrom(type = SchemaEnums.RestartReason.class)
         String reason,
@@ -42,7 +46,7 @@ record CurrentDisruptionStatus(
   private static final String SCALE_DOWN = "ScaleDown";
   private static final String HIBERNATION = "Hibernation";
 
-  static CurrentDisruptionStatus of(CurrentDisruption pending) {
+  static JournalEntryStatus of(Disruption pending) {
     return switch (pending.type()) {
       case DisruptionType.Restart(var reason, var _) -> withType(RESTART, reason.text(), pending);
       case DisruptionType.Repair(var reason) -> withType(REPAIR, reason.text(), pending);
@@ -51,24 +55,14 @@ record CurrentDisruptionStatus(
     };
   }
 
-  static CurrentDisruptionStatus ofScaleDown(ScaleDownProgress started) {
-    return of(
-        new CurrentDisruption(
-            started.scaleDown(),
-            started.pods(),
-            started.wasReady(),
-            started.clusterKey(),
-            started.startTime()));
-  }
-
-  private static CurrentDisruptionStatus withType(
-      String type, String reason, CurrentDisruption pending) {
+  private static JournalEntryStatus withType(String type, String reason, Disruption pending) {
     Optional<DisruptionType.ScaleDown> scaleDown =
         pending.type() instanceof DisruptionType.ScaleDown details
             ? Optional.of(details)
             : Optional.empty();
-    return new CurrentDisruptionStatus(
+    return new JournalEntryStatus(
         type,
+        pending.stage().text(),
         reason,
         StatusMaps.fromUids(pending.pods()),
         pending.wasReady(),
@@ -81,7 +75,7 @@ record CurrentDisruptionStatus(
   }
 
   /** Returns nothing for an unknown type or reason. The disruption must then be approved again. */
-  Optional<CurrentDisruption> toDomain() {
+  Optional<Disruption> toDomain() {
     Optional<DisruptionType> parsed =
         switch (type) {
           case RESTART ->
@@ -95,17 +89,15 @@ record CurrentDisruptionStatus(
           case HIBERNATION -> Optional.of(new DisruptionType.Hibernation());
           default -> Optional.empty();
         };
+    Disruption.Stage reached =
+        Arrays.stream(Disruption.Stage.values())
+            .filter(known -> known.text().equals(stage))
+            .findFirst()
+            .orElse(Disruption.Stage.CANCELLED);
     return parsed.map(
         known ->
-            new CurrentDisruption(known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime));
-  }
-
-  Optional<ScaleDownProgress> toScaleDown() {
-    return type.equals(SCALE_DOWN)
-        ? Optional.of(
-            new ScaleDownProgress(
-                scaleDownType(), StatusMaps.toUids(pods), wasReady, clusterKey, startTime))
-        : Optional.empty();
+            new Disruption(
+                known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime, reached));
   }
 
   private DisruptionType.ScaleDown scaleDownType() {

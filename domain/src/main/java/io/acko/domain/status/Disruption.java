@@ -1,0 +1,100 @@
+package io.acko.domain.status;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * An entry of the {@link Journal}.
+ *
+ * <p>The record is also a stability reading. The disruption starts only if all Aerospike nodes
+ * report the same cluster key in a later one.
+ *
+ * @param type the kind of disruption
+ * @param pods the pods to restart or remove
+ * @param wasReady whether the pods were ready, in which case the cluster key changes when they
+ *     leave
+ * @param clusterKey the cluster key of that reading; empty if no reading was required
+ * @param startTime the time of that reading
+ */
+public record Disruption(
+    DisruptionType type,
+    SortedMap<String, Uid> pods,
+    boolean wasReady,
+    String clusterKey,
+    Instant startTime,
+    Stage stage) {
+
+  /** How far a disruption has come. */
+  public enum Stage {
+    /** It has passed the checks once. Its write may have been sent, but shows no effect yet. */
+    RECORDED("Recorded"),
+    /** Its pods have stopped, and the cluster has not been stable since. */
+    STARTED("Started"),
+    /** It is no longer wanted, but a delayed write could still carry it out (ADR 0047). */
+    CANCELLED("Cancelled");
+
+    private final String text;
+
+    Stage(String text) {
+      this.text = text;
+    }
+
+    /** The value in the API. */
+    public String text() {
+      return text;
+    }
+  }
+
+  /** Creates a recorded disruption. */
+  public Disruption(
+      DisruptionType type,
+      SortedMap<String, Uid> pods,
+      boolean wasReady,
+      String clusterKey,
+      Instant startTime) {
+    this(type, pods, wasReady, clusterKey, startTime, Stage.RECORDED);
+  }
+
+  public Disruption {
+    pods = ImmutableSortedMap.copyOf(pods);
+  }
+
+  public Disruption withStage(Stage next) {
+    return new Disruption(type, pods, wasReady, clusterKey, startTime, next);
+  }
+
+  /** Returns the part that concerns these pods; empty if there is none. */
+  public Optional<Disruption> limitedTo(Predicate<String> selected) {
+    SortedMap<String, Uid> part = new TreeMap<>(pods);
+    part.keySet().removeIf(selected.negate());
+    return part.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Disruption(type, part, wasReady, clusterKey, startTime, stage));
+  }
+
+  public boolean isScaleDown() {
+    return type instanceof DisruptionType.ScaleDown;
+  }
+
+  /** Returns whether both are equal except for their time. */
+  public boolean isSameAs(Disruption other) {
+    return hasSameTargetAs(other)
+        && wasReady == other.wasReady
+        && clusterKey.equals(other.clusterKey);
+  }
+
+  /** Returns whether both have the same type and pods, and therefore need the same writes. */
+  public boolean hasSameTargetAs(Disruption other) {
+    return type.isSameAs(other.type) && pods.equals(other.pods);
+  }
+
+  /** Returns the plan of a restart with refill; empty for other disruptions. */
+  public Optional<RefillPlan> refill() {
+    return type instanceof DisruptionType.Restart restart ? restart.refill() : Optional.empty();
+  }
+}

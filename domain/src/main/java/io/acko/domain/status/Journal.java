@@ -1,0 +1,89 @@
+package io.acko.domain.status;
+
+import io.acko.domain.status.Disruption.Stage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The open disruptions, oldest first. Each is written to the status before it starts, and stays
+ * until the cluster is stable after it or its write is fenced. At most one is in the stage {@code
+ * RECORDED}.
+ */
+public record Journal(List<Disruption> entries) {
+  public static final Journal EMPTY = new Journal(List.of());
+
+  public Journal {
+    entries = List.copyOf(entries);
+  }
+
+  /** Returns the disruption that awaits its confirmation. */
+  public Optional<Disruption> recorded() {
+    return in(Stage.RECORDED).stream().findFirst();
+  }
+
+  public List<Disruption> started() {
+    return in(Stage.STARTED);
+  }
+
+  public List<Disruption> cancelled() {
+    return in(Stage.CANCELLED);
+  }
+
+  /** Returns the disruptions that are recorded or have started. */
+  public List<Disruption> active() {
+    return entries.stream().filter(entry -> entry.stage() != Stage.CANCELLED).toList();
+  }
+
+  /** Returns the scale-down that has started and whose record counts are not yet verified. */
+  public Optional<Disruption> scaleDown() {
+    return started().stream().filter(Disruption::isScaleDown).findFirst();
+  }
+
+  /**
+   * Returns what the status reports: the recorded disruption, or else the last restart or repair.
+   */
+  public Optional<Disruption> current() {
+    return recorded()
+        .or(() -> started().reversed().stream().filter(entry -> !entry.isScaleDown()).findFirst());
+  }
+
+  /** Returns whether the operator restarts the pod, or has done so and not repaired it since. */
+  public boolean restarts(String pod) {
+    return active().stream()
+        .anyMatch(
+            entry ->
+                entry.type() instanceof DisruptionType.Restart && entry.pods().containsKey(pod));
+  }
+
+  /** Adds a disruption. The one recorded before it is cancelled, unless it has the same writes. */
+  public Journal withRecorded(Disruption next) {
+    Journal earlier =
+        without(entry -> entry.stage() == Stage.RECORDED && entry.hasSameTargetAs(next))
+            .withRecordedCancelled();
+    return new Journal(Stream.concat(earlier.entries.stream(), Stream.of(next)).toList());
+  }
+
+  /** Cancels the recorded disruption. One fence covers all entries with the same writes. */
+  public Journal withRecordedCancelled() {
+    return new Journal(
+        without(
+                entry ->
+                    entry.stage() == Stage.CANCELLED
+                        && recorded().filter(entry::hasSameTargetAs).isPresent())
+            .entries
+            .stream()
+            .map(
+                entry -> entry.stage() == Stage.RECORDED ? entry.withStage(Stage.CANCELLED) : entry)
+            .toList());
+  }
+
+  public Journal without(Predicate<Disruption> ended) {
+    return new Journal(entries.stream().filter(ended.negate()).toList());
+  }
+
+  private List<Disruption> in(Stage stage) {
+    return entries.stream().filter(entry -> entry.stage() == stage).toList();
+  }
+}
