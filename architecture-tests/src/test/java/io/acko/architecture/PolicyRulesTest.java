@@ -99,7 +99,7 @@ class PolicyRulesTest {
   }
 
   @Test
-  void everyPolicyIsInExactlyOneStage() {
+  void everyPolicyIsListedOnce() {
     assertThat(misplacedPolicies(Layout.PRODUCTION, Bytecode.production())).isEmpty();
     assertThat(misplacedPolicies(Layout.planted("policies"), Bytecode.planted("policies")))
         .isEqualTo(Map.of("LostPolicy", 0L, "TwicePolicy", 2L));

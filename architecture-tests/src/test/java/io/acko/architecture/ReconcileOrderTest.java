@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** A reconcile records events, then writes the status, then removes annotations. */
@@ -47,14 +48,12 @@ class ReconcileOrderTest {
 
   /** Returns the requests of a reconcile in which all steps succeed. */
   private List<IoRequest> calls(ObservedCluster view, StepOutcome published) {
-    ReconcileRun reconcileRun = new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, NOON);
+
     List<IoRequest> calls = new ArrayList<>();
-    for (IoRequest call = reconcileRun.next();
-        !(call instanceof IoRequest.Finish);
-        call = reconcileRun.next()) {
-      calls.add(call);
-      reconcileRun.feed(
-          switch (call) {
+    Function<IoRequest, IoResponse> io =
+        call -> {
+          calls.add(call);
+          return switch (call) {
             case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
             case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(new TreeMap<>());
             case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
@@ -63,10 +62,10 @@ class ReconcileOrderTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
             case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
             case IoRequest.Write _, IoRequest.SendCommands _ -> new IoResponse.Executed(DONE);
-            case IoRequest.Finish _, IoRequest.ReadConfig _ -> throw new IllegalStateException();
-          },
-          NOON);
-    }
+            case IoRequest.ReadConfig _ -> throw new IllegalStateException();
+          };
+        };
+    new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, io, () -> NOON).run();
     return calls;
   }
 

@@ -21,21 +21,18 @@ import java.util.TreeSet;
  * Starts reconciles when they are due, and polls the Aerospike nodes in between.
  *
  * <p>Clusters are reconciled independently, so one with unresponsive nodes does not delay the
- * others. While the executor is saturated, due clusters stay in the queue, where their changes are
- * coalesced and their delay is measured.
+ * others.
  */
-public final class ReconcileLoop {
+public final class ReconcileLoop extends WorkLoop<ClusterKey> {
 
   private final ReconcileCluster reconcile;
-  private final ReconcileExecutor executor;
-  private final TimeSource time;
+
   private final ReconcileListener listener;
-  private final WorkQueue<ClusterKey> queue;
+
   private final Map<ClusterKey, ReconcileMemory> memories = new TreeMap<>();
   private final Map<ClusterKey, NodePoll> polls = new TreeMap<>();
   private final Set<ClusterKey> unfinishedPolls = new TreeSet<>();
   private Instant lastPoll = Instant.MIN;
-  private boolean stopped;
 
   /** Creates a loop with the default delays. */
   public ReconcileLoop(
@@ -52,33 +49,10 @@ public final class ReconcileLoop {
       TimeSource time,
       ReconcileListener listener,
       ReconcileDelays delays) {
-    this.queue = new WorkQueue<>(delays.pollInterval());
+    super(executor, time, delays.pollInterval());
     this.reconcile = reconcile;
-    this.executor = executor;
-    this.time = time;
+
     this.listener = listener;
-  }
-
-  /** Enqueues a cluster that was added or has changed. */
-  public synchronized void changed(ClusterKey key) {
-    queue.changed(key, time.now());
-    dispatch();
-  }
-
-  /** Enqueues a cluster without the debounce delay, after this replica has become the leader. */
-  public synchronized void enqueueNow(ClusterKey key) {
-    queue.enqueueNow(key, time.now());
-    dispatch();
-  }
-
-  /** Starts no further reconciles. Running ones complete. */
-  public synchronized void stop() {
-    stopped = true;
-  }
-
-  /** Returns a snapshot of the queue. */
-  public synchronized WorkQueueState queueState() {
-    return queue.state(time.now());
   }
 
   /** Returns the state that the cluster's previous reconcile left. */
@@ -88,46 +62,33 @@ public final class ReconcileLoop {
 
   /** Handles the result of a reconcile and requeues the cluster. */
   public void ended(ClusterKey key, ReconcileRunResult end) {
-    boolean gone =
-        end.finish().report().decision().isEmpty() && end.finish().requeue().at().isEmpty();
+    boolean gone = end.report().decision().isEmpty() && end.requeue().at().isEmpty();
     // A reconcile that is due soon queries the nodes itself.
     Instant nextPoll = pollTime(time.now()).plus(NodePoll.INTERVAL);
     Optional<NodePoll> poll =
-        end.finish().requeue().at().filter(at -> !at.isAfter(nextPoll)).isPresent()
+        end.requeue().at().filter(at -> !at.isAfter(nextPoll)).isPresent()
             ? Optional.empty()
-            : NodePoll.after(end.finish().report());
+            : NodePoll.after(end.report());
     synchronized (this) {
       if (polls.isEmpty()) {
         lastPoll = pollTime(time.now());
       }
       poll.ifPresent(one -> polls.put(key, one));
       memories.put(key, end.memory());
-      queue.finished(key, end.finish().requeue(), time.now());
+
       if (gone) {
         memories.remove(key);
-        queue.forget(key);
       }
-      dispatch();
+      requeue(key, end.requeue(), gone);
     }
-    listener.onReconciled(end.finish().report());
+    listener.onReconciled(end.report());
     if (gone) {
       listener.onRemoved(key);
     }
   }
 
-  private synchronized void dispatch() {
-    if (stopped) {
-      return;
-    }
-    Instant now = time.now();
-    queue.startDue(executor, now, this::start);
-    startPolls(now);
-    Requeue nextPoll =
-        polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL));
-    queue.wakeUp(nextPoll, now).ifPresent(at -> executor.wakeAt(at, this::dispatch));
-  }
-
-  private void start(ClusterKey key) {
+  @Override
+  void start(ClusterKey key) {
     polls.remove(key);
     // Read here, because the executor cannot see a reconcile that waits for this lock.
     ReconcileMemory memory = memoryOf(key);
@@ -138,7 +99,8 @@ public final class ReconcileLoop {
    * Polls all clusters together, because a CPU wake-up costs more than a poll. A cluster whose last
    * poll has not ended is skipped, or polls would accumulate ahead of reconciles when CPU is short.
    */
-  private void startPolls(Instant now) {
+  @Override
+  Requeue startPolls(Instant now) {
     if (!pollTime(now).equals(lastPoll)) {
       lastPoll = pollTime(now);
       TreeMap<ClusterKey, NodePoll> due = new TreeMap<>(polls);
@@ -146,6 +108,7 @@ public final class ReconcileLoop {
       unfinishedPolls.addAll(due.keySet());
       due.forEach((key, poll) -> executor.poll(key, () -> runPoll(key, poll)));
     }
+    return polls.isEmpty() ? Requeue.ON_CHANGE : Requeue.at(lastPoll.plus(NodePoll.INTERVAL));
   }
 
   private void runPoll(ClusterKey key, NodePoll poll) {

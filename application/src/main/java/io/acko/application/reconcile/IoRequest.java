@@ -1,12 +1,10 @@
 package io.acko.application.reconcile;
 
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallType;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
@@ -41,7 +39,6 @@ public sealed interface IoRequest {
       case Write _, SendCommands _ -> CallType.STEP;
       case RecordEvent _ -> CallType.RECORD_EVENT;
       case UpdateStatus _ -> CallType.UPDATE_STATUS;
-      case Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 
@@ -72,7 +69,4 @@ public sealed interface IoRequest {
   /** Updates the status. The response is {@link IoResponse.Executed}. */
   record UpdateStatus(ClusterResource resource, ResourceVersion version, ClusterStatus status)
       implements IoRequest {}
-
-  /** Ends the reconcile. There is no response. */
-  record Finish(Requeue requeue, ReconcileReport report) implements IoRequest {}
 }

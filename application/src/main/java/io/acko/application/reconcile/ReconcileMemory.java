@@ -1,6 +1,7 @@
 package io.acko.application.reconcile;
 
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
@@ -11,13 +12,14 @@ import java.util.Optional;
  * The state that one reconcile of a cluster passes to the next. It is not persisted: a new process
  * lists all objects, and that list is newer than any earlier write.
  *
+ * @param resource the resource whose status backs off, to notice when the user edits it
  * @param usedTokens force-reconcile annotations that have had their trial but could not be removed
  * @param cache the validation result and the manifests of the last plan
  * @param retries the writes that are backing off
  */
 public record ReconcileMemory(
     StaleCacheGuard guard,
-    RetryBackoff backoff,
+    Optional<ClusterResource> resource,
     List<ForceRetryAnnotation> usedTokens,
     ComputationCache cache,
     WriteRetries retries,
@@ -27,7 +29,7 @@ public record ReconcileMemory(
   public static final ReconcileMemory EMPTY =
       new ReconcileMemory(
           StaleCacheGuard.NONE,
-          RetryBackoff.NONE,
+          Optional.empty(),
           List.of(),
           new ComputationCache(),
           WriteRetries.NONE,
@@ -40,6 +42,6 @@ public record ReconcileMemory(
 
   /** Returns whether writes are postponed by a Retry-After or after a failed status write. */
   public boolean isBackingOff() {
-    return backoff.retryAfter().isPresent();
+    return retries.awaitsStatus();
   }
 }

@@ -1,4 +1,8 @@
 package io.acko.application.reconcile;
 
+import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.domain.plan.Requeue;
+
 /** The result of a reconcile, and the state for the cluster's next one. */
-public record ReconcileRunResult(IoRequest.Finish finish, ReconcileMemory memory) {}
+public record ReconcileRunResult(
+    Requeue requeue, ReconcileListener.ReconcileReport report, ReconcileMemory memory) {}

@@ -68,37 +68,14 @@ public final class ReconcileCluster {
     this.time = time;
   }
 
-  /** Starts a reconcile that the caller drives request by request, as the simulator does. */
-  public ReconcileRun begin(ClusterKey key, ReconcileMemory memory) {
-    return new ReconcileRun(key, planner, memory, time.now());
-  }
-
-  /**
-   * Runs a complete reconcile. An unexpected exception is reported and the cluster is requeued, so
-   * a bug cannot stop its reconciliation permanently.
-   */
+  /** Runs a complete reconcile. It throws no exception. */
   public ReconcileRunResult run(ClusterKey key, ReconcileMemory memory) {
-    ReconcileRun run = begin(key, memory);
-    try {
-      return drive(key, run);
-    } catch (RuntimeException | StackOverflowError | LinkageError error) {
-      return run.abort(String.valueOf(error), time.now());
-    }
+    return new ReconcileRun(key, planner, memory, request -> perform(key, request), time).run();
   }
 
   /** Queries the nodes of a cluster between two reconciles. */
   public boolean detectsChange(NodePoll poll) {
     return poll.detectsChange(infoReader);
-  }
-
-  private ReconcileRunResult drive(ClusterKey key, ReconcileRun run) {
-    while (true) {
-      IoRequest request = run.next();
-      if (request instanceof IoRequest.Finish finish) {
-        return new ReconcileRunResult(finish, run.memory());
-      }
-      run.feed(perform(key, request), time.now());
-    }
   }
 
   /** Performs one request through the ports. */
@@ -125,7 +102,6 @@ public final class ReconcileCluster {
         }
         yield new IoResponse.EventRecorded();
       }
-      case IoRequest.Finish _ -> throw new IllegalStateException("Finish is not a port call");
     };
   }
 

@@ -33,11 +33,10 @@ class DryRunTimeoutTest {
   void slowDryRunsDoNotBlockWrites() {
     ObservedCluster fresh = Clusters.bare(Clusters.resource(Clusters.spec(3)));
     ReconcileCluster useCase = useCase(fresh);
-    ReconcileRun reconcileRun = useCase.begin(Clusters.KEY, ReconcileMemory.EMPTY);
-    while (!(reconcileRun.next() instanceof IoRequest.DryRunApply)) {
-      reconcileRun.feed(useCase.perform(Clusters.KEY, reconcileRun.next()), now);
-    }
-    WriteStep.Apply step = ((IoRequest.DryRunApply) reconcileRun.next()).steps().getFirst();
+    WriteStep.Apply step =
+        DryRun.of(
+                new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).plan(fresh, now).plan())
+            .getFirst();
     List<WriteStep.Apply> many = Collections.nCopies(1000, step);
 
     IoResponse answer =

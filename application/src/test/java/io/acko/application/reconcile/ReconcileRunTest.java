@@ -65,13 +65,12 @@ class ReconcileRunTest {
             IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.RecordEvent.class,
-            IoRequest.UpdateStatus.class,
-            IoRequest.Finish.class);
+            IoRequest.UpdateStatus.class);
   }
 
   @Test
   void skipsTheStatefulSetAfterFailedStepsAndStillReports() {
-    IoRequest.Finish end =
+    ReconcileRunResult end =
         run(
             fresh(),
             _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
@@ -83,16 +82,20 @@ class ReconcileRunTest {
             IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.RecordEvent.class,
-            IoRequest.UpdateStatus.class,
-            IoRequest.Finish.class);
+            IoRequest.UpdateStatus.class);
     assertThat(end.requeue().at()).isPresent();
   }
 
   @Test
   void finishesWhenResourceIsDeleted() {
-    ReconcileRun reconcileRun = reconcileRun();
-    reconcileRun.feed(new IoResponse.Observed(new ReadResult.NotFound<>()), NOON);
-    IoRequest.Finish end = (IoRequest.Finish) reconcileRun.next();
+    ReconcileRunResult end =
+        new ReconcileRun(
+                Clusters.KEY,
+                reconciliation,
+                memory,
+                _ -> new IoResponse.Observed(new ReadResult.NotFound<>()),
+                () -> at)
+            .run();
     assertThat(end.requeue().at()).isEmpty();
   }
 
@@ -100,8 +103,8 @@ class ReconcileRunTest {
   void waitsUntilCacheShowsLastWrite() {
     ObjectRef set = new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0");
     memory = withGuard(StaleCacheGuard.NONE.afterWrite(set, new ResourceVersion("999")));
-    IoRequest.Finish end = run(fresh(), _ -> new StepOutcome.Unchanged());
-    assertThat(requestTypes()).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
+    ReconcileRunResult end = run(fresh(), _ -> new StepOutcome.Unchanged());
+    assertThat(requestTypes()).containsExactly(IoRequest.Observe.class);
     assertThat(end.requeue().at()).contains(NOON.plus(ReconcileTimeouts.CACHE_LAG));
   }
 
@@ -123,8 +126,7 @@ class ReconcileRunTest {
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
             IoRequest.RecordEvent.class,
-            IoRequest.UpdateStatus.class,
-            IoRequest.Finish.class);
+            IoRequest.UpdateStatus.class);
     assertThat(published().breaker().openCount()).isEqualTo(1);
     List<WriteStep.Apply> steps = ((IoRequest.DryRunApply) asked.get(1)).steps();
     assertThat(published().lastReconcileError())
@@ -164,8 +166,7 @@ class ReconcileRunTest {
             IoRequest.Observe.class,
             IoRequest.ReadNodes.class,
             IoRequest.VerifyVersions.class,
-            IoRequest.UpdateStatus.class,
-            IoRequest.Finish.class);
+            IoRequest.UpdateStatus.class);
     assertThat(((IoRequest.UpdateStatus) asked.get(3)).status())
         .isEqualTo(restarting.resource().status());
 
@@ -202,9 +203,8 @@ class ReconcileRunTest {
 
     run(world.observed(), _ -> superseded());
 
-    assertThat(requestTypes())
-        .endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
-    assertThat(((IoRequest.Write) asked.get(asked.size() - 2)).step().target().name())
+    assertThat(requestTypes()).endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class);
+    assertThat(((IoRequest.Write) asked.get(asked.size() - 1)).step().target().name())
         .isEqualTo("demo-pdb");
   }
 
@@ -228,11 +228,7 @@ class ReconcileRunTest {
     run(world.observed(), _ -> done());
 
     assertThat(requestTypes())
-        .containsExactly(
-            IoRequest.Observe.class,
-            IoRequest.ReadNodes.class,
-            IoRequest.Write.class,
-            IoRequest.Finish.class);
+        .containsExactly(IoRequest.Observe.class, IoRequest.ReadNodes.class, IoRequest.Write.class);
     assertThat(((IoRequest.Write) asked.get(2)).step().target().name()).isEqualTo("demo-pdb");
 
     at = at.plus(Duration.ofHours(1));
@@ -263,14 +259,13 @@ class ReconcileRunTest {
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
             IoRequest.VerifyVersions.class,
-            IoRequest.UpdateStatus.class,
-            IoRequest.Finish.class);
+            IoRequest.UpdateStatus.class);
   }
 
   private ReconcileMemory withGuard(StaleCacheGuard guard) {
     return new ReconcileMemory(
         guard,
-        memory.backoff(),
+        memory.resource(),
         memory.usedTokens(),
         memory.cache(),
         memory.retries(),
@@ -298,8 +293,7 @@ class ReconcileRunTest {
             IoRequest.Observe.class,
             IoRequest.RecordEvent.class,
             IoRequest.UpdateStatus.class,
-            IoRequest.Write.class,
-            IoRequest.Finish.class);
+            IoRequest.Write.class);
     assertThat(((IoRequest.Write) asked.get(3)).step()).isInstanceOf(WriteStep.PatchMetadata.class);
   }
 
@@ -312,24 +306,20 @@ class ReconcileRunTest {
     run(forced, _ -> new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "slow")));
     assertThat(requestTypes())
         .containsExactly(
-            IoRequest.Observe.class,
-            IoRequest.RecordEvent.class,
-            IoRequest.UpdateStatus.class,
-            IoRequest.Finish.class);
+            IoRequest.Observe.class, IoRequest.RecordEvent.class, IoRequest.UpdateStatus.class);
   }
 
   @Test
   void forcesOnceIfAnnotationCannotBeRemoved() {
     ObservedCluster forced = forcedWithXdr(ClusterStatus.NONE);
-    IoRequest.Finish first = run(forced, ReconcileRunTest::rejectingRemoval);
+    ReconcileRunResult first = run(forced, ReconcileRunTest::rejectingRemoval);
     ClusterStatus reported = published();
     assertThat(reported.breaker().openCount()).isEqualTo(1);
     assertThat(first.requeue().at()).contains(NOON.plus(ReconcileTimeouts.ANNOTATION_RETRY));
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
     run(forcedWithXdr(reported), ReconcileRunTest::rejectingRemoval);
-    assertThat(requestTypes())
-        .containsExactly(IoRequest.Observe.class, IoRequest.Write.class, IoRequest.Finish.class);
+    assertThat(requestTypes()).containsExactly(IoRequest.Observe.class, IoRequest.Write.class);
     run(forcedWithXdr(reported), _ -> new StepOutcome.Done(new ResourceVersion("300")));
     assertThat(memory.usedTokens()).isEmpty();
   }
@@ -342,7 +332,7 @@ class ReconcileRunTest {
     memory =
         new ReconcileMemory(
             memory.guard(),
-            memory.backoff(),
+            memory.resource(),
             List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")),
             memory.cache(),
             memory.retries(),
@@ -379,7 +369,7 @@ class ReconcileRunTest {
   void backsOffWhileStatusWritesFail() {
     Duration before = Duration.ZERO;
     for (int i = 0; i < 6; i++) {
-      IoRequest.Finish end =
+      ReconcileRunResult end =
           run(
               Clusters.bare(Clusters.resource(withXdr())),
               _ ->
@@ -437,7 +427,7 @@ class ReconcileRunTest {
   @Tag("F007")
   void retriesStatusConflictSoon() {
     for (int edit = 0; edit < 15; edit++) {
-      IoRequest.Finish end =
+      ReconcileRunResult end =
           run(
               inVersion(fresh(), 101 + edit),
               step ->
@@ -454,7 +444,7 @@ class ReconcileRunTest {
   void backsOffWhileTheCacheKeepsTheVersionThatConflicted() {
     Duration wait = Duration.ZERO;
     for (int i = 0; i < 10; i++) {
-      IoRequest.Finish end = run(Clusters.bare(Clusters.resource(withXdr())), _ -> superseded());
+      ReconcileRunResult end = run(Clusters.bare(Clusters.resource(withXdr())), _ -> superseded());
       wait = Duration.between(NOON, end.requeue().at().orElseThrow());
     }
     assertThat(wait).isGreaterThan(Duration.ofSeconds(50));
@@ -471,7 +461,7 @@ class ReconcileRunTest {
     assertThat(afterTrial.breaker().openCount()).isEqualTo(2);
 
     at = at.plusSeconds(1);
-    IoRequest.Finish end = run(inVersion(open, 101), _ -> done());
+    ReconcileRunResult end = run(inVersion(open, 101), _ -> done());
 
     assertThat(end.report().decision().orElseThrow().mode())
         .isInstanceOf(ReconcileMode.BreakerBlocked.class);
@@ -538,41 +528,31 @@ class ReconcileRunTest {
     return ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", config));
   }
 
-  private ReconcileRun reconcileRun() {
-    return new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
-  }
-
-  private IoRequest.Finish run(ObservedCluster view, Function<WriteStep, StepOutcome> world) {
+  private ReconcileRunResult run(ObservedCluster view, Function<WriteStep, StepOutcome> world) {
     asked.clear();
-    ReconcileRun reconcileRun = reconcileRun();
-    while (true) {
-      IoRequest call = reconcileRun.next();
-      asked.add(call);
-      switch (call) {
-        case IoRequest.Observe _ ->
-            reconcileRun.feed(new IoResponse.Observed(new ReadResult.Found<>(view)), at);
-        case IoRequest.ReadNodes _ -> reconcileRun.feed(new IoResponse.NodesRead(nodes), at);
-        case IoRequest.ReadConfig _ -> throw new IllegalStateException();
-        case IoRequest.VerifyVersions _ ->
-            reconcileRun.feed(
-                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view))), at);
-        case IoRequest.DryRunApply(var _, var steps) ->
-            reconcileRun.feed(
-                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::rejection).toList()),
-                at);
-        case IoRequest.Write(var _, WriteStep step) ->
-            reconcileRun.feed(new IoResponse.Executed(world.apply(step)), at);
-        case IoRequest.SendCommands(WriteStep step, var _) ->
-            reconcileRun.feed(new IoResponse.Executed(world.apply(step)), at);
-        case IoRequest.RecordEvent _ -> reconcileRun.feed(new IoResponse.EventRecorded(), at);
-        case IoRequest.UpdateStatus publish ->
-            reconcileRun.feed(new IoResponse.Executed(answer(publish, world)), at);
-        case IoRequest.Finish end -> {
-          memory = reconcileRun.memory();
-          return end;
-        }
-      }
-    }
+    Function<IoRequest, IoResponse> io =
+        call -> {
+          asked.add(call);
+          return switch (call) {
+            case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
+            case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(nodes);
+            case IoRequest.ReadConfig _ -> throw new IllegalStateException();
+            case IoRequest.VerifyVersions _ ->
+                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
+            case IoRequest.DryRunApply(var _, var steps) ->
+                new IoResponse.DryRunCompleted(steps.stream().flatMap(this::rejection).toList());
+            case IoRequest.Write(var _, WriteStep step) ->
+                new IoResponse.Executed(world.apply(step));
+            case IoRequest.SendCommands(WriteStep step, var _) ->
+                new IoResponse.Executed(world.apply(step));
+            case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
+            case IoRequest.UpdateStatus publish -> new IoResponse.Executed(answer(publish, world));
+          };
+        };
+    ReconcileRunResult end =
+        new ReconcileRun(Clusters.KEY, reconciliation, memory, io, () -> at).run();
+    memory = end.memory();
+    return end;
   }
 
   private Stream<IoResponse.Rejection> rejection(WriteStep.Apply step) {

@@ -48,6 +48,7 @@ class StaleCacheGuardTest {
   private Duration observing = Duration.ZERO;
   private Duration answering = Duration.ZERO;
   private String earlyEndReason = "";
+  private Instant at = Instant.EPOCH;
   private ReconcileMemory memory = ReconcileMemory.EMPTY;
   private StepOutcome written = new StepOutcome.Done(new ResourceVersion("200"));
   private Function<ObservedCluster, Result> latest =
@@ -341,18 +342,18 @@ class StaleCacheGuardTest {
   }
 
   private void reconcileRun(ObservedCluster view) {
-    Instant at = world.now();
-    ReconcileRun reconcileRun = new ReconcileRun(view.resource().key(), reconciliation, memory, at);
-    for (IoRequest call = reconcileRun.next();
-        !(call instanceof IoRequest.Finish);
-        call = reconcileRun.next()) {
-      asked.add(call);
-      at = at.plus(call instanceof IoRequest.ReadNodes ? answering : Duration.ZERO);
-      at = at.plus(call instanceof IoRequest.Observe ? observing : Duration.ZERO);
-      reconcileRun.feed(answer(call, view), at);
-    }
-    memory = reconcileRun.memory();
-    earlyEndReason = ((IoRequest.Finish) reconcileRun.next()).report().earlyEndReason();
+    at = world.now();
+    Function<IoRequest, IoResponse> io =
+        call -> {
+          asked.add(call);
+          at = at.plus(call instanceof IoRequest.ReadNodes ? answering : Duration.ZERO);
+          at = at.plus(call instanceof IoRequest.Observe ? observing : Duration.ZERO);
+          return answer(call, view);
+        };
+    ReconcileRunResult end =
+        new ReconcileRun(view.resource().key(), reconciliation, memory, io, () -> at).run();
+    memory = end.memory();
+    earlyEndReason = end.report().earlyEndReason();
   }
 
   private IoResponse answer(IoRequest call, ObservedCluster view) {
@@ -364,8 +365,7 @@ class StaleCacheGuardTest {
       case IoRequest.Write _, IoRequest.SendCommands _, IoRequest.UpdateStatus _ ->
           new IoResponse.Executed(written);
       case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
-      case IoRequest.ReadConfig _, IoRequest.Finish _ ->
-          throw new IllegalStateException(call.toString());
+      case IoRequest.ReadConfig _ -> throw new IllegalStateException(call.toString());
     };
   }
 

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
@@ -9,18 +10,18 @@ import java.util.Optional;
  *
  * @param events the events to record before the status is written; best effort
  * @param status the status to write if it differs from the current one; empty if none is due
- * @param postStatusSteps steps that must follow the status write, such as removing a force
- *     annotation
+ * @param usedTokens the force annotations to remove after the status write, so that a crash does
+ *     not lose the request
  * @param retries the writes that are backing off, for the next plan
  */
 public record ReconcileResult(
     List<ClusterEvent> events,
     Optional<ClusterStatus> status,
-    List<WriteStep.ApiWrite> postStatusSteps,
+    List<ForceRetryAnnotation> usedTokens,
     Requeue requeue,
     WriteRetries retries) {
   public ReconcileResult {
     events = List.copyOf(events);
-    postStatusSteps = List.copyOf(postStatusSteps);
+    usedTokens = List.copyOf(usedTokens);
   }
 }

@@ -7,63 +7,79 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The writes of one cluster that are backing off.
+ * The retry table of one cluster: the backoff of each object that it writes.
  *
- * @param input the input that they were planned for
+ * @param input the input that the writes were planned for
+ * @param status the backoff of the status, which stands for the whole reconcile
  */
-public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all) {
-  public static final WriteRetries NONE = new WriteRetries(ReconcileInputHash.NONE, List.of());
+public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry status) {
+  public static final WriteRetries NONE =
+      new WriteRetries(ReconcileInputHash.NONE, List.of(), Retry.NONE);
 
-  private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
+  /** A shorter backoff of the status only sets a timer, and a watch event may come earlier. */
+  private static final Duration LONG_BACKOFF = Duration.ofMinutes(1);
 
   public WriteRetries {
     all = List.copyOf(all);
   }
 
-  /** Returns the retries that still apply. A changed input or a forced retry ends them all. */
-  public List<WriteRetry> applicableTo(ClusterResource resource, ReconcileInputHash current) {
-    return input.equals(current) && resource.retryToken().isEmpty() ? all : List.of();
+  /**
+   * Returns the retries that still apply. A changed input or a forced retry ends those of all
+   * writes.
+   */
+  public WriteRetries applicableTo(ClusterResource resource, ReconcileInputHash current) {
+    return input.equals(current) && resource.retryToken().isEmpty()
+        ? this
+        : new WriteRetries(current, List.of(), status);
+  }
+
+  public WriteRetries withWrites(List<WriteRetry> writes) {
+    return new WriteRetries(input, writes, status);
+  }
+
+  public WriteRetries withStatus(Retry next) {
+    return new WriteRetries(input, all, next);
+  }
+
+  /** Returns whether only the pods are protected until the backoff of the status has ended. */
+  public boolean awaitsStatus() {
+    return status.throttledUntil().isAfter(status.since())
+        || status.until().isAfter(status.since().plus(LONG_BACKOFF));
+  }
+
+  /** Returns when the first write is due, or the first {@code Retry-After} ends. */
+  public Requeue nextAttempt(Instant now) {
+    return new Requeue(
+        all.stream()
+            .filter(retry -> !retry.last().outcome().succeeded() || retry.backoff().isWaiting(now))
+            .flatMap(WriteRetry::dueTimes)
+            .filter(now::isBefore)
+            .min(Instant::compareTo));
   }
 
   /** Adds an attempt that the circuit breaker does not see, so that every failure backs off. */
   public WriteRetries after(ReconcilePlan.Attempt attempt, Instant now) {
-    Function<Integer, Instant> afterFailure =
-        failures -> now.plus(WriteRetry.REPEATED.jittered(failures, input.text()));
-    Optional<WriteRetry> added =
-        WriteRetry.after(attempt, all, afterFailure, input.text(), now)
-            .or(
-                () ->
-                    attempt
-                        .outcome()
-                        .countedFailure()
-                        .map(_ -> new WriteRetry(attempt, 1, now, now.plus(LONGEST_DELAY))));
-    return new WriteRetries(
-        input,
+    return withWrites(
         Stream.concat(
                 all.stream().filter(retry -> !retry.appliesTo(attempt.planned().step())),
-                added.stream())
+                WriteRetry.after(attempt, this, now).stream())
             .toList());
   }
 
   /** Returns whether a protective write failed too recently for such an attempt. */
   public boolean delays(WriteStep step, Instant now) {
-    return all.stream()
-        .filter(retry -> retry.appliesTo(step) && retry.isCounted() && !now.isBefore(retry.since()))
-        .anyMatch(
-            retry ->
-                now.isBefore(retry.until()) && now.isBefore(retry.since().plus(LONGEST_DELAY)));
+    return all.stream().anyMatch(retry -> retry.appliesTo(step) && retry.backoff().isWaiting(now));
   }
 
   /** Returns why a protective write is throttled or has no effect, if there is one. */
   public Optional<WaitReason> protectionProblem() {
     return firstProblem(
         all.stream()
-            .filter(retry -> retry.last().planned().role() == PlannedStep.Role.PROTECTIVE)
-            .filter(retry -> !retry.last().planned().isOptional() && !retry.isCounted())
+            .filter(WriteRetry::isProtective)
+            .filter(retry -> !retry.last().planned().isOptional() && !retry.hasFailed())
             .filter(retry -> !(retry.last().outcome() instanceof StepOutcome.Conflict)));
   }
 

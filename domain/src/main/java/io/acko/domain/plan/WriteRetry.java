@@ -1,13 +1,10 @@
 package io.acko.domain.plan;
 
-import io.acko.domain.breaker.Backoff;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureKind;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The backoff of one write that did not reach its desired state (ADR 0062). It is kept in memory.
@@ -15,68 +12,52 @@ import java.util.function.Function;
  * <p>A successful apply has one too. It is dropped when the next plan no longer needs the write.
  *
  * @param last the last attempt
- * @param attempts the number of consecutive attempts with this kind of outcome
- * @param since when the last attempt ended
- * @param until the earliest time of the next attempt
+ * @param backoff its own backoff, over consecutive attempts with this kind of outcome
+ * @param breakerBackoff when the breaker's backoff ends, if the breaker has counted the failure
  */
-public record WriteRetry(ReconcilePlan.Attempt last, int attempts, Instant since, Instant until) {
-  private static final Backoff MONITORING =
-      new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
+public record WriteRetry(
+    ReconcilePlan.Attempt last, Retry backoff, Optional<Instant> breakerBackoff) {
+  /** A write that conflicts or has no effect is reported from this attempt on. */
+  private static final int REPORTED_ATTEMPTS = 3;
 
-  /** For an identical write that conflicts or has no effect, as with a stale cache. */
-  static final Backoff REPEATED = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
-
-  /** Added to a repeated Retry-After, so that other writes can run in between. */
-  private static final Backoff THROTTLED =
-      new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(16));
-
-  /** An identical write is repeated without a delay until it has run this many times. */
-  private static final int IMMEDIATE_ATTEMPTS = 3;
-
-  /**
-   * Returns the backoff after an attempt, if it needs one.
-   *
-   * @param earlier the retries before this reconcile
-   * @param afterFailure returns the time of the retry from the number of consecutive failures
-   * @param seed the seed of the jitter
-   */
+  /** Returns the entry after an attempt, given the entries before it; empty if it needs none. */
   public static Optional<WriteRetry> after(
-      ReconcilePlan.Attempt attempt,
-      List<WriteRetry> earlier,
-      Function<Integer, Instant> afterFailure,
-      String seed,
-      Instant now) {
+      ReconcilePlan.Attempt attempt, WriteRetries earlier, Instant now) {
     WriteStep step = attempt.planned().step();
     StepOutcome outcome = attempt.outcome();
-    int count =
-        earlier.stream()
+    if (outcome instanceof StepOutcome.Deferred
+        || (outcome.succeeded() && !(step instanceof WriteStep.Apply))) {
+      return Optional.empty();
+    }
+    Retry before =
+        earlier.all().stream()
             .filter(retry -> retry.appliesTo(step))
             .filter(retry -> retry.last.outcome().succeeded() == outcome.succeeded())
-            .mapToInt(retry -> retry.attempts + 1)
-            .max()
-            .orElse(1);
-    Instant repeated = now.plus(delay(REPEATED, count + 1 - IMMEDIATE_ATTEMPTS, seed));
-    Instant requested = now.plus(outcome.retryAfter().orElse(Duration.ZERO));
-    Optional<Instant> until =
-        switch (outcome) {
-          case StepOutcome.Failed _ when attempt.planned().role() == PlannedStep.Role.MONITORING ->
-              Optional.of(requested.plus(delay(MONITORING, count, seed)));
-          case StepOutcome.Failed _ when outcome.retryAfter().isPresent() ->
-              Optional.of(requested.plus(delay(THROTTLED, count - 1, seed)));
-          case StepOutcome.Failed(Failure failure) ->
-              failure.kind() == FailureKind.TRANSIENT
-                  ? Optional.of(afterFailure.apply(count))
-                  : Optional.empty();
-          case StepOutcome.Conflict _ -> Optional.of(repeated);
-          case StepOutcome.Done _, StepOutcome.Unchanged _ ->
-              step instanceof WriteStep.Apply ? Optional.of(repeated) : Optional.empty();
-          case StepOutcome.Deferred _ -> Optional.empty();
-        };
-    return until.map(time -> new WriteRetry(attempt, count, now, time));
+            .map(WriteRetry::backoff)
+            .max(Comparator.comparingInt(Retry::attempts))
+            .orElse(Retry.NONE);
+    RetrySchedule onFailure =
+        attempt.planned().role() == PlannedStep.Role.MONITORING
+            ? RetrySchedule.SLOW
+            : RetrySchedule.URGENT;
+    return Optional.of(
+        new WriteRetry(
+            attempt,
+            before.next(outcome, onFailure, earlier.input().text(), now),
+            Optional.empty()));
   }
 
-  private static Duration delay(Backoff backoff, int count, String seed) {
-    return count < 1 ? Duration.ZERO : backoff.jittered(count, seed);
+  /** Returns the entry of a failure that the breaker has counted. */
+  public WriteRetry countedUntil(Instant end) {
+    return new WriteRetry(last, backoff, Optional.of(end));
+  }
+
+  /** Returns when to reconcile for the next attempt. Protection does not wait for the breaker. */
+  public Stream<Instant> dueTimes() {
+    return isCounted() && !isProtective()
+        ? breakerBackoff.stream()
+        : Stream.concat(
+            breakerBackoff.stream(), Stream.of(backoff.dueAt(), backoff.throttledUntil()));
   }
 
   /**
@@ -104,23 +85,28 @@ public record WriteRetry(ReconcilePlan.Attempt last, int attempts, Instant since
    *     while a pod needs it to start.
    */
   public boolean isWaiting(PlannedStep.Role role, Instant now) {
-    return !now.isBefore(since)
-        && now.isBefore(until)
-        && !(role == PlannedStep.Role.PROTECTIVE && isCounted());
+    // A failed protective write is repeated in every reconcile. Its backoff only sets a timer.
+    return !(role == PlannedStep.Role.PROTECTIVE && hasFailed())
+        && !now.isBefore(backoff.since())
+        && now.isBefore(breakerBackoff.orElse(backoff.until()));
   }
 
   /** Returns whether all writes that apply the spec must wait for a {@code Retry-After}. */
   public boolean isThrottling(Instant now) {
-    return !isMonitoring() && !now.isBefore(since) && now.isBefore(retryAfterDeadline());
+    return !isMonitoring() && backoff.isThrottled(now);
   }
 
-  /** Returns when the {@code Retry-After} ends, or the time of the attempt if there was none. */
-  public Instant retryAfterDeadline() {
-    return since.plus(last.outcome().retryAfter().orElse(Duration.ZERO));
-  }
-
-  /** Returns whether the last attempt was a failure for the circuit breaker. */
+  /** Returns whether the circuit breaker has counted the last attempt as a failure. */
   public boolean isCounted() {
+    return breakerBackoff.isPresent();
+  }
+
+  public boolean isProtective() {
+    return last.planned().role() == PlannedStep.Role.PROTECTIVE;
+  }
+
+  /** Returns whether a write that the reconcile needs has failed without a {@code Retry-After}. */
+  public boolean hasFailed() {
     return !last.planned().isOptional() && last.outcome().countedFailure().isPresent();
   }
 
@@ -134,7 +120,7 @@ public record WriteRetry(ReconcilePlan.Attempt last, int attempts, Instant since
     return switch (last.outcome()) {
       case StepOutcome.Failed(Failure failure) ->
           reason(failure.reason().text(), target + " cannot be written: " + failure.message());
-      case StepOutcome _ when attempts < IMMEDIATE_ATTEMPTS -> Optional.empty();
+      case StepOutcome _ when backoff.attempts() < REPORTED_ATTEMPTS -> Optional.empty();
       case StepOutcome.Conflict(String message) ->
           reason("WriteConflict", target + " cannot be written: " + message);
       case StepOutcome.Done _, StepOutcome.Unchanged _, StepOutcome.Deferred _ ->

@@ -37,8 +37,8 @@ public sealed interface PolicyResult {
   }
 
   /**
-   * The policy must wait. This is not a failure, but it blocks the pipeline stages that depend on
-   * it.
+   * The policy must wait. This is not a failure, but it blocks the steps of later policies, except
+   * protective ones.
    *
    * @param state the operator state to store before the policy can continue
    */

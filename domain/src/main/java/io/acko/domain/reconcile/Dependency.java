@@ -12,8 +12,8 @@ import io.acko.domain.state.storage.Pvc;
 import java.util.Optional;
 
 /**
- * A kind of write that a {@link PipelineStage} can depend on. A write that does not succeed holds
- * up only the stages that declare it.
+ * A kind of write that a policy can depend on. A write that does not succeed holds up only the
+ * policies that declare it.
  */
 enum Dependency {
   /** The finalizer, without which a deleted cluster would leave its PVCs behind. */

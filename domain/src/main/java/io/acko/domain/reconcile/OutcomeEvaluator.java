@@ -14,7 +14,6 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -43,7 +42,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,12 +68,7 @@ final class OutcomeEvaluator {
         && !DeletionPolicy.keepsRunning(decision.observed())) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
-      return new ReconcileResult(
-          events,
-          deleting,
-          List.of(),
-          RequeueCalculator.ofDeletion(outcomes, now),
-          WriteRetries.NONE);
+      return new ReconcileResult(events, deleting, List.of(), retries.nextAttempt(now), retries);
     }
     StatusInput result = result(decision, outcomes, transition, retries, now);
     ClusterStatus status = statusCalculator.calculate(result);
@@ -86,14 +79,14 @@ final class OutcomeEvaluator {
         Comparator.comparing(event -> !event.reason().equals(EventFactory.RESTART_STARTED)));
     Requeue requeue =
         RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
-            .or(RequeueCalculator.ofRetries(retries, decision.plan().postponed(), now))
+            .or(retries.nextAttempt(now))
             .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
     Duration debounce = StatusCalculator.debounce(resource.status(), status, result);
     boolean postpone = !status.equals(resource.status()) && debounce.isPositive();
     return new ReconcileResult(
         events,
         postpone ? Optional.empty() : Optional.of(status),
-        removeForceAnnotations(decision),
+        decision.mode() instanceof ReconcileMode.Paused ? List.of() : resource.retryTokens(),
         postpone ? requeue.or(Requeue.at(now.plus(debounce))) : requeue,
         retries);
   }
@@ -101,34 +94,36 @@ final class OutcomeEvaluator {
   /** Returns the writes that back off after this reconcile. */
   private WriteRetries retries(
       ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreaker breaker, Instant now) {
-    WriteRetries before = decision.retries();
-    String seed = before.input().text();
-    Backoff backoff =
-        ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig).backoff();
-    // A failure that the breaker has just counted is retried when the breaker's backoff ends.
-    // So is a protective write, once it is no longer needed for protection.
-    boolean counted = !breaker.equals(decision.breaker());
-    Function<ReconcilePlan.Attempt, Function<Integer, Instant>> afterFailure =
-        attempt ->
-            failures ->
-                backoffEnd(breaker, now)
-                    .filter(_ -> counted || attempt.planned().role() == PlannedStep.Role.PROTECTIVE)
-                    .orElseGet(() -> now.plus(backoff.jittered(failures, seed)));
-    Stream<WriteRetry> attempted =
-        decision.plan().attempts(outcomes).stream()
-            .flatMap(
-                one ->
-                    WriteRetry.after(one, before.all(), afterFailure.apply(one), seed, now)
-                        .stream());
+    boolean applied = decision.mode() instanceof ReconcileMode.Active;
     boolean blocked =
         breaker.state() instanceof BreakerOpenState
             || decision.mode() instanceof ReconcileMode.BreakerBlocked;
-    return new WriteRetries(
-        before.input(),
-        Stream.concat(decision.plan().postponed().stream(), attempted)
-            // While the breaker blocks the whole spec, it decides when a failed write is retried.
-            .filter(retry -> !(retry.isCounted() && blocked))
-            .toList());
+    List<WriteRetry> writes = new ArrayList<>(decision.plan().postponed());
+    for (ReconcilePlan.Attempt attempt : decision.plan().attempts(outcomes)) {
+      WriteRetry.after(attempt, decision.retries(), now)
+          .map(
+              retry ->
+                  applied && retry.hasFailed() && !(blocked && retry.isProtective())
+                      ? counted(retry, decision, breaker, now)
+                      : retry)
+          .ifPresent(writes::add);
+    }
+    // While the breaker blocks the whole spec, it decides when the writes that it counted run
+    // again.
+    writes.removeIf(retry -> blocked && retry.isCounted());
+    return decision.retries().withWrites(writes);
+  }
+
+  /** A failure is retried when the backoff that it began ends. One during a backoff has its own. */
+  private WriteRetry counted(
+      WriteRetry retry, ReconcileDecision decision, CircuitBreaker breaker, Instant now) {
+    Backoff backoff =
+        ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig).backoff();
+    Duration own = backoff.jittered(retry.backoff().attempts(), decision.retries().input().text());
+    return retry.countedUntil(
+        backoffEnd(breaker, now)
+            .filter(_ -> !breaker.equals(decision.breaker()) || retry.isProtective())
+            .orElse(now.plus(own)));
   }
 
   private static Optional<Instant> backoffEnd(CircuitBreaker breaker, Instant now) {
@@ -199,10 +194,7 @@ final class OutcomeEvaluator {
             .filter(
                 _ ->
                     failed
-                        || decision.plan().postponed().stream()
-                            .anyMatch(
-                                retry ->
-                                    retry.last().planned().role() == PlannedStep.Role.PROTECTIVE));
+                        || decision.plan().postponed().stream().anyMatch(WriteRetry::isProtective));
     boolean backingOff = backoffEnd(decision.breaker(), decision.at()).isPresent();
     return decision.mode() instanceof ReconcileMode.Active && !(failed && backingOff)
         ? reported
@@ -263,7 +255,7 @@ final class OutcomeEvaluator {
         if (failure.isPresent()) {
           yield afterFailedWrite(decision, outcomes, failure.get(), config, now);
         }
-        if (decision.plan().postponed().stream().anyMatch(WriteRetry::isCounted)) {
+        if (decision.plan().postponed().stream().anyMatch(WriteRetry::hasFailed)) {
           yield unchanged(breaker);
         }
         // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
@@ -344,19 +336,5 @@ final class OutcomeEvaluator {
         && open.reason().concernsPod()
         && open.reason() == again.reason()
         && stored.input().equals(next.input());
-  }
-
-  /** Removes the force annotations after the status write, so a crash does not lose the request. */
-  private static List<WriteStep.ApiWrite> removeForceAnnotations(ReconcileDecision decision) {
-    ClusterResource resource = decision.observed().resource();
-    return decision.mode() instanceof ReconcileMode.Paused
-        ? List.of()
-        : resource.retryTokens().stream()
-            .<WriteStep.ApiWrite>map(
-                token ->
-                    WriteStep.PatchMetadata.of(
-                        resource,
-                        new MetadataPatch.RemoveAnnotation(token.annotation(), token.value())))
-            .toList();
   }
 }

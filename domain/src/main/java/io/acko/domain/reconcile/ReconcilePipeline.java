@@ -5,21 +5,11 @@ import static io.acko.domain.reconcile.Dependency.FENCE;
 import static io.acko.domain.reconcile.Dependency.FINALIZER;
 import static io.acko.domain.reconcile.Dependency.NETWORK_CREATION;
 import static io.acko.domain.reconcile.Dependency.PDB;
-import static io.acko.domain.reconcile.Dependency.POD_SERVICE;
 import static io.acko.domain.reconcile.Dependency.PVC_RESIZE;
-import static io.acko.domain.reconcile.Dependency.STATEFUL_SET;
-import static io.acko.domain.reconcile.PipelineStage.BlockedBy.INVALID_SPEC;
-import static io.acko.domain.reconcile.PipelineStage.BlockedBy.WAIT;
-import static io.acko.domain.reconcile.PipelineStage.Mode.ACTIVE;
-import static io.acko.domain.reconcile.PipelineStage.Mode.BREAKER_OPEN;
-import static io.acko.domain.reconcile.PipelineStage.Mode.DELETING;
-import static io.acko.domain.reconcile.PipelineStage.Mode.HIBERNATED;
-import static io.acko.domain.reconcile.PipelineStage.Mode.PAUSED;
-import static io.acko.domain.reconcile.PipelineStage.Steps.INDEPENDENT;
-import static io.acko.domain.reconcile.PipelineStage.Steps.MONITORING;
 
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.policy.lifecycle.BootstrapPolicy;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
@@ -57,174 +47,136 @@ import io.acko.domain.policy.startup.RefillPolicy;
 import io.acko.domain.policy.startup.ServerRejectionPolicy;
 import io.acko.domain.policy.startup.VolumeInitPolicy;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * Lists every reconcile policy, grouped into stages in evaluation order.
- *
- * <p>Each stage declares the modes it runs in, what blocks it and which writes it depends on.
- * {@link PipelineEvaluation} evaluates the stages and merges their results into one plan.
- */
+/** Lists what a reconcile does in each mode, in order. {@link PlanBuilder} merges the results. */
 final class ReconcilePipeline {
-
   /** What must be in place before a pod is removed, or a running node is reconfigured. */
-  private static final Dependency[] BEFORE_DISRUPTION = {
-    FINALIZER, PDB, FENCE, CONFIG_MAP, NETWORK_CREATION, POD_SERVICE, PVC_RESIZE, STATEFUL_SET
-  };
+  private static final Dependency[] ALL_WRITES = Dependency.values();
 
-  static final List<PipelineStage> STAGES =
-      List.of(
-          new PipelineStage(
-              "Validation", Set.of(ACTIVE, HIBERNATED), Set.of(), new SpecValidationPolicy()),
-          new PipelineStage(
-              "PreflightCleanup",
-              Set.of(ACTIVE, HIBERNATED, BREAKER_OPEN, PAUSED, DELETING),
-              Set.of(),
-              new PreflightCleanupPolicy()),
-          // Without the webhook, only the finalizer enforces deletion protection.
-          new PipelineStage(
-              "DeletionProtection",
-              Set.of(ACTIVE, HIBERNATED, BREAKER_OPEN, PAUSED),
-              Set.of(INVALID_SPEC, WAIT),
-              new DeletionProtectionPolicy()),
-          new PipelineStage(
-              "Finalizer",
-              Set.of(ACTIVE, HIBERNATED, DELETING),
-              Set.of(INVALID_SPEC, WAIT),
-              new DeletionPolicy()),
-          // ConfigMaps and StatefulSets depend on the hibernation state in the status.
-          new PipelineStage(
-              "StatusRecovery",
-              Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT),
-              new HibernationRecoveryPolicy()),
-          // Later stages wait for pods to become ready, so they must not block this one.
-          PipelineStage.protecting(
-              "PodStartup",
-              Set.of(ACTIVE, BREAKER_OPEN, PAUSED),
-              new VolumeInitPolicy(),
-              new RefillPolicy(),
-              new ReadinessGatePolicy(),
-              new PodDependenciesPolicy(),
-              new AccessAddressPolicy()),
-          // The PDB must block evictions before the operator disrupts a pod itself.
-          PipelineStage.protecting(
-              "PodDisruptionBudget",
-              Set.of(ACTIVE, HIBERNATED, BREAKER_OPEN, PAUSED),
-              new PdbPolicy()),
-          // A delayed write of a cancelled disruption must fail before another disruption starts.
-          PipelineStage.protecting(
-              "Fencing", Set.of(ACTIVE, BREAKER_OPEN, PAUSED), new LateWriteFencingPolicy()),
-          // Before every stage that can wait for the lost pod. The StatefulSet recreates it as it
-          // is.
-          new PipelineStage(
-                  "LostPod", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new LostPodPolicy())
-              .dependingOn(FINALIZER, PDB, FENCE),
-          // Blocks a spec that is incomplete or would lose data. Any recreated pod would use it.
-          new PipelineStage(
-              "SpecGuards",
-              Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT),
-              new TemplateSnapshotPolicy(),
-              new DataLossGuardPolicy()),
-          // Before anything changes on the running nodes or for a pod that is recreated.
-          new PipelineStage(
-              "Preflight",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, WAIT),
-              new PreflightPodPolicy(),
-              new PreflightResultPolicy()),
-          // A pod that cannot join would block a new replication factor and every disruption.
-          new PipelineStage(
-                  "SurplusPod", Set.of(ACTIVE), Set.of(INVALID_SPEC, WAIT), new SurplusPodPolicy())
-              .dependingOn(FINALIZER, PDB, FENCE),
-          // The remaining node must keep both replicas' records until the other one has left.
-          new PipelineStage(
-                  "SingleNodeScaleDown",
-                  Set.of(ACTIVE),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new SingleNodeScaleDownPolicy())
-              .dependingOn(FINALIZER, PDB, FENCE),
-          // Running nodes must have a new replication factor before any node starts with it.
-          new PipelineStage(
-                  "ReplicationFactor",
-                  Set.of(ACTIVE),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new ReplicationFactorPolicy())
-              .dependingOn(PDB, FENCE),
-          new PipelineStage(
-                  "Resources",
-                  Set.of(ACTIVE, HIBERNATED),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new ConfigMapPolicy(),
-                  new ServicePolicy(),
-                  new NetworkIsolationPolicy(),
-                  new PvcPolicy())
-              .with(INDEPENDENT),
-          // No pod may start without its configuration and network policy, and a rejected PVC
-          // resize must change no pod.
-          new PipelineStage(
-                  "StatefulSets",
-                  Set.of(ACTIVE, HIBERNATED),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new StatefulSetPolicy())
-              .dependingOn(FINALIZER, CONFIG_MAP, NETWORK_CREATION, PVC_RESIZE)
-              .with(INDEPENDENT),
-          new PipelineStage(
-              "Bootstrap",
-              Set.of(ACTIVE, HIBERNATED),
-              Set.of(INVALID_SPEC, WAIT),
-              new BootstrapPolicy()),
-          new PipelineStage(
-                  "Monitoring",
-                  Set.of(ACTIVE, HIBERNATED),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new MonitoringPolicy())
-              .with(MONITORING),
-          // After StatefulSets, so that a change that is not the correction is still applied.
-          new PipelineStage(
-              "ServerRejection",
-              Set.of(ACTIVE),
-              Set.of(INVALID_SPEC, WAIT),
-              new ServerRejectionPolicy()),
-          new PipelineStage(
-                  "Rollout",
-                  Set.of(ACTIVE),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new ScaleDownVerificationPolicy(),
-                  // Before restarts, because a dynamic change can make a restart unnecessary.
-                  new DynamicConfigPolicy(),
-                  new RollingRestartPolicy())
-              .dependingOn(BEFORE_DISRUPTION),
-          // After Rollout, which repairs pods that hibernation waits for. The rest can follow
-          // resume.
-          new PipelineStage(
-                  "Hibernation",
-                  Set.of(ACTIVE, HIBERNATED),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new HibernationPolicy())
-              .dependingOn(BEFORE_DISRUPTION),
-          new PipelineStage(
-                  "ScalingAndOperations",
-                  Set.of(ACTIVE),
-                  Set.of(INVALID_SPEC, WAIT),
-                  new ScaleDownPolicy(),
-                  // A one-time operation must not delay a change of the spec.
-                  new OnDemandRestartPolicy(),
-                  // Every restart also moves a pod off a blocked node, and this wait can be long.
-                  new NodeBlockListPolicy(),
-                  new StalePvcPolicy())
-              .dependingOn(BEFORE_DISRUPTION));
+  private static final ReconcilePolicy VALIDATION = new SpecValidationPolicy();
+  private static final ReconcilePolicy DELETION_PROTECTION = new DeletionProtectionPolicy();
+  private static final ReconcilePolicy DELETION = new DeletionPolicy();
+  private static final ReconcilePolicy DISRUPTION_BUDGET = new PdbPolicy();
+  private static final ReconcilePolicy HIBERNATION = new HibernationPolicy();
+  private static final List<ReconcilePolicy> SPEC_GUARDS =
+      List.of(new TemplateSnapshotPolicy(), new DataLossGuardPolicy());
+  private static final List<ReconcilePolicy> PREFLIGHT =
+      List.of(new PreflightPodPolicy(), new PreflightResultPolicy());
 
-  private static final Set<String> SPEC_CHECKS = Set.of("Validation", "SpecGuards", "Preflight");
+  /** The mode of a cluster. If several apply, the last one in this list wins. */
+  enum Mode {
+    /** The operator applies the spec. If it is invalid, nothing after {@code protect} runs. */
+    ACTIVE,
+    /** All pods are stopped or are being stopped, so no policy may wait for an Aerospike node. */
+    HIBERNATED,
+    /** The breaker is open, the spec is paused, or deletion protection holds up a deletion. */
+    SUSPENDED,
+    /** The resource has a deletion timestamp, and its deletion proceeds. */
+    DELETING
+  }
 
   private ReconcilePipeline() {}
 
+  static PlanBuilder evaluate(Mode mode, PlanBuilder plan) {
+    plan.add(new PreflightCleanupPolicy());
+    switch (mode) {
+      case ACTIVE -> {
+        validate(plan);
+        protect(plan);
+        prepare(plan);
+        converge(plan);
+        disrupt(plan);
+      }
+      case HIBERNATED -> {
+        validate(plan);
+        plan.addProtective(DISRUPTION_BUDGET);
+        SPEC_GUARDS.forEach(plan::add);
+        converge(plan);
+        plan.add(HIBERNATION, ALL_WRITES);
+      }
+      case SUSPENDED -> {
+        plan.add(DELETION_PROTECTION);
+        protect(plan);
+      }
+      case DELETING -> plan.add(DELETION);
+    }
+    return plan;
+  }
+
+  /** Validates the spec, and adds the finalizers and the state that the later phases rely on. */
+  private static void validate(PlanBuilder plan) {
+    plan.add(VALIDATION);
+    // Without the webhook, only the finalizer enforces deletion protection.
+    plan.add(DELETION_PROTECTION);
+    plan.add(DELETION);
+    // ConfigMaps and StatefulSets depend on the hibernation state in the status.
+    plan.add(new HibernationRecoveryPolicy());
+  }
+
+  /** Lets pods start and keeps drains safe. Nothing blocks this phase (ADR 0060). */
+  private static void protect(PlanBuilder plan) {
+    plan.addProtective(new VolumeInitPolicy());
+    plan.addProtective(new RefillPolicy());
+    plan.addProtective(new ReadinessGatePolicy());
+    plan.addProtective(new PodDependenciesPolicy());
+    plan.addProtective(new AccessAddressPolicy());
+    plan.addProtective(DISRUPTION_BUDGET);
+    // A delayed write of a cancelled disruption must fail before another disruption starts.
+    plan.addProtective(new LateWriteFencingPolicy());
+  }
+
+  /** Does what must come before the spec is written, because any recreated pod would use it. */
+  private static void prepare(PlanBuilder plan) {
+    // Before every policy that can wait for the lost pod.
+    plan.add(new LostPodPolicy(), FINALIZER, PDB, FENCE);
+    SPEC_GUARDS.forEach(plan::add);
+    PREFLIGHT.forEach(plan::add);
+    // A pod that cannot join would block a new replication factor and every disruption.
+    plan.add(new SurplusPodPolicy(), FINALIZER, PDB, FENCE);
+    // The remaining node must keep both replicas' records until the other one has left.
+    plan.add(new SingleNodeScaleDownPolicy(), FINALIZER, PDB, FENCE);
+    // Running nodes must have a new replication factor before any node starts with it.
+    plan.add(new ReplicationFactorPolicy(), PDB, FENCE);
+  }
+
+  /** Writes the Kubernetes objects. This stops no pod. */
+  private static void converge(PlanBuilder plan) {
+    plan.addIndependent(new ConfigMapPolicy());
+    plan.addIndependent(new ServicePolicy());
+    plan.addIndependent(new NetworkIsolationPolicy());
+    plan.addIndependent(new PvcPolicy());
+    // No pod may start without its configuration and network policy, and a rejected PVC resize
+    // must change no pod.
+    plan.addIndependent(
+        new StatefulSetPolicy(), FINALIZER, CONFIG_MAP, NETWORK_CREATION, PVC_RESIZE);
+    plan.add(new BootstrapPolicy());
+    plan.addMonitoring(new MonitoringPolicy());
+  }
+
+  /** Changes the running nodes. The first policy that needs a disruption gets it. */
+  private static void disrupt(PlanBuilder plan) {
+    // After the StatefulSets, so that a change that is not the correction is still applied.
+    plan.add(new ServerRejectionPolicy());
+    plan.add(new ScaleDownVerificationPolicy(), ALL_WRITES);
+    // Before restarts, because a dynamic change can make a restart unnecessary.
+    plan.add(new DynamicConfigPolicy(), ALL_WRITES);
+    plan.add(new RollingRestartPolicy(), ALL_WRITES);
+    // After the repairs that it waits for. The rest can follow the resume.
+    plan.add(HIBERNATION, ALL_WRITES);
+    plan.add(new ScaleDownPolicy(), ALL_WRITES);
+    // A one-time operation must not delay a change of the spec.
+    plan.add(new OnDemandRestartPolicy(), ALL_WRITES);
+    // Every restart also moves a pod off a blocked node, and this wait can be long.
+    plan.add(new NodeBlockListPolicy(), ALL_WRITES);
+    plan.add(new StalePvcPolicy(), ALL_WRITES);
+  }
+
   /** Returns whether the spec is valid and complete, loses no data and awaits no preflight. */
-  static boolean acceptsSpec(ReconcileContext context, PipelineStage.Mode mode) {
-    return STAGES.stream()
-        .filter(stage -> SPEC_CHECKS.contains(stage.name()) && stage.modes().contains(mode))
-        .flatMap(stage -> stage.policies().stream())
+  static boolean acceptsSpec(ReconcileContext context) {
+    List<ReconcilePolicy> preflight = context.isHibernating() ? List.of() : PREFLIGHT;
+    return Stream.of(List.of(VALIDATION), SPEC_GUARDS, preflight)
+        .flatMap(List::stream)
         .map(policy -> policy.evaluate(context))
         .noneMatch(
             result -> result instanceof PolicyResult.Fail || result instanceof PolicyResult.Wait);

@@ -23,7 +23,7 @@ import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
-import io.acko.domain.reconcile.PipelineStage.Mode;
+import io.acko.domain.reconcile.ReconcilePipeline.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.state.topology.PodFailures;
@@ -93,32 +93,31 @@ public final class ReconcilePlanner {
       ObservedCluster observed, Instant now, ComputationCache cache, WriteRetries earlier) {
     ClusterResource resource = observed.resource();
     ReconcileInputHash input = input(resource, operatorVersion);
-    WriteRetries retries = new WriteRetries(input, earlier.applicableTo(resource, input));
+    WriteRetries retries = earlier.applicableTo(resource, input);
     ReconcileContext context = new ReconcileContext(observed, now, delays, cache);
     CircuitBreakerTransition unchanged =
         new CircuitBreakerTransition(resource.status().breaker(), List.of());
     if (resource.deleting()) {
-      PipelineEvaluation results = evaluate(Mode.DELETING, context, context, retries);
+      PlanBuilder results = evaluate(Mode.DELETING, context, context, retries);
       ReconcileMode mode = new ReconcileMode.Deleting(results.waits());
       return DeletionPolicy.keepsRunning(observed)
-          ? protect(Mode.PAUSED, mode, context, unchanged, retries)
+          ? protect(mode, context, unchanged, retries)
           : decision(context, context, mode, results, unchanged);
     }
     if (resource.spec().paused()) {
-      return protect(Mode.PAUSED, new ReconcileMode.Paused(), context, unchanged, retries);
+      return protect(new ReconcileMode.Paused(), context, unchanged, retries);
     }
     CircuitBreakerDecision permit = withTrialAfterRecovery(permit(resource, now), observed);
     if (permit
             instanceof
             CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)
         && !backsOffSingleWrites(transition.next(), retries, now)) {
-      return protect(
-          Mode.BREAKER_OPEN, new ReconcileMode.BreakerBlocked(until), context, transition, retries);
+      return protect(new ReconcileMode.BreakerBlocked(until), context, transition, retries);
     }
-    Mode stages = context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE;
+    Mode phases = context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE;
     ReconcileContext inEffect =
-        ReconcilePipeline.acceptsSpec(context, stages) ? context : context.withLastValidSpec();
-    PipelineEvaluation results = evaluate(stages, context, inEffect, retries);
+        ReconcilePipeline.acceptsSpec(context) ? context : context.withLastValidSpec();
+    PlanBuilder results = evaluate(phases, context, inEffect, retries);
     ReconcileMode mode =
         results
             .failure()
@@ -133,7 +132,6 @@ public final class ReconcilePlanner {
   public ReconcileDecision reject(
       ReconcileDecision decision, Failure failure, ComputationCache cache) {
     return protect(
-        Mode.BREAKER_OPEN,
         new ReconcileMode.Invalid(failure),
         new ReconcileContext(decision.observed(), decision.at(), delays, cache),
         new CircuitBreakerTransition(decision.breaker(), decision.events()),
@@ -141,13 +139,13 @@ public final class ReconcilePlanner {
   }
 
   private static ReconcileDecision protect(
-      Mode stages,
       ReconcileMode mode,
       ReconcileContext context,
       CircuitBreakerTransition breaker,
       WriteRetries retries) {
     ReconcileContext inEffect = context.withLastValidSpec();
-    return decision(context, inEffect, mode, evaluate(stages, context, inEffect, retries), breaker);
+    return decision(
+        context, inEffect, mode, evaluate(Mode.SUSPENDED, context, inEffect, retries), breaker);
   }
 
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
@@ -165,19 +163,19 @@ public final class ReconcilePlanner {
     List<WriteRetry> counted = retries.all().stream().filter(WriteRetry::isCounted).toList();
     return breaker.state() instanceof BreakerClosedState
         && !counted.isEmpty()
-        && counted.stream().noneMatch(retry -> now.isBefore(retry.since()));
+        && counted.stream().noneMatch(retry -> now.isBefore(retry.backoff().since()));
   }
 
-  private static PipelineEvaluation evaluate(
+  private static PlanBuilder evaluate(
       Mode mode, ReconcileContext context, ReconcileContext inEffect, WriteRetries retries) {
-    return PipelineEvaluation.evaluate(ReconcilePipeline.STAGES, mode, context, inEffect, retries);
+    return ReconcilePipeline.evaluate(mode, new PlanBuilder(context, inEffect, retries));
   }
 
   private static ReconcileDecision decision(
       ReconcileContext context,
       ReconcileContext inEffect,
       ReconcileMode mode,
-      PipelineEvaluation results,
+      PlanBuilder results,
       CircuitBreakerTransition breaker) {
     ObservedCluster observed = context.observed();
     PersistedOperatorState always =

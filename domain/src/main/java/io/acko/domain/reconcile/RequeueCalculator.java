@@ -11,14 +11,12 @@ import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
-import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
@@ -32,14 +30,12 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Computes when to reconcile a cluster again if no watch event arrives earlier. */
+/**
+ * Computes when to reconcile a cluster again if no watch event arrives earlier. {@link
+ * WriteRetries} adds the retries of single writes.
+ */
 final class RequeueCalculator {
-  /** The first retry delay after a write conflict. */
-  static final Duration MIN_CONFLICT_DELAY = Duration.ofMillis(500);
-
-  private static final Duration MAX_CONFLICT_DELAY = Duration.ofSeconds(8);
 
   /** The interval between reconciles of a stable cluster. Its nodes are also polled in between. */
   static final Duration STABLE_POLL_INTERVAL = Duration.ofMinutes(1);
@@ -73,13 +69,12 @@ final class RequeueCalculator {
         };
     Requeue protection =
         nodePoll(decision, status, now, delays)
-            .or(stabilityConfirmation(decision, status, now, delays));
+            .or(stabilityConfirmation(decision, status, now, delays))
+            .or(deferredSteps(outcomes, now));
     return switch (decision.mode()) {
-      case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ ->
-          byBreaker.or(protectionRetry(outcomes, status, now, delays).orElse(protection));
+      case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ -> byBreaker.or(protection);
       case ReconcileMode.Paused _, ReconcileMode.Deleting _ ->
-          Requeue.at(now.plus(STABLE_POLL_INTERVAL))
-              .or(protectionRetry(outcomes, status, now, delays).orElse(protection));
+          Requeue.at(now.plus(STABLE_POLL_INTERVAL)).or(protection);
       case ReconcileMode.Active(List<WaitReason> waits) -> {
         if (breaker.state() instanceof BreakerOpenState) {
           yield byBreaker.or(protection);
@@ -106,47 +101,9 @@ final class RequeueCalculator {
                 StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes)).isPresent()
                     ? byBreaker
                     : Requeue.ON_CHANGE)
-            .or(deferredSteps(outcomes, now))
-            .or(
-                protectionRetry(outcomes, status, now, delays)
-                    .filter(_ -> !isProtectionThrottled(decision, outcomes))
-                    .orElse(Requeue.ON_CHANGE))
             .or(protection);
       }
     };
-  }
-
-  /** Such a write is retried when its {@code Retry-After} ends: see {@link #ofRetries}. */
-  private static boolean isProtectionThrottled(
-      ReconcileDecision decision, List<StepOutcome> outcomes) {
-    return Stream.concat(
-            decision.plan().attempts(outcomes).stream(),
-            decision.plan().postponed().stream().map(WriteRetry::last))
-        .filter(one -> one.planned().role() == PlannedStep.Role.PROTECTIVE)
-        .anyMatch(one -> one.outcome().retryAfter().isPresent());
-  }
-
-  /** The delay after a failed protective write is as long as it has been failing, so it doubles. */
-  private static Optional<Requeue> protectionRetry(
-      List<StepOutcome> outcomes, ClusterStatus status, Instant now, ReconcileDelays delays) {
-    return status
-        .trueCondition(ConditionType.PROTECTION_DEGRADED)
-        .map(failing -> clamped(Duration.between(failing.lastTransitionTime(), now), delays))
-        .or(
-            () ->
-                Optional.of(conflictDelay(status, now))
-                    .filter(_ -> StepOutcomes.hasConflict(outcomes)))
-        .map(delay -> Requeue.at(now.plus(delay)));
-  }
-
-  /**
-   * Repeated conflicts indicate a stale cache, and a watch event follows when it catches up. The
-   * delay therefore grows with the time since the last status write.
-   */
-  private static Duration conflictDelay(ClusterStatus status, Instant now) {
-    long sinceLastWrite = Duration.between(status.lastReconcileTime().orElse(now), now).toMillis();
-    return Duration.ofMillis(
-        Math.clamp(sinceLastWrite, MIN_CONFLICT_DELAY.toMillis(), MAX_CONFLICT_DELAY.toMillis()));
   }
 
   private static Duration clamped(Duration interval, ReconcileDelays delays) {
@@ -309,25 +266,5 @@ final class RequeueCalculator {
   private static Duration partOfAge(Instant time, Instant now, int parts) {
     Duration age = Duration.between(time, now);
     return age.isNegative() ? age.negated() : age.dividedBy(parts);
-  }
-
-  /** Returns when the first backoff of a write or the first {@code Retry-After} ends. */
-  static Requeue ofRetries(WriteRetries retries, List<WriteRetry> postponed, Instant now) {
-    return new Requeue(
-        retries.all().stream()
-            .filter(
-                retry ->
-                    postponed.contains(retry)
-                        || retry.isWaiting(retry.last().planned().role(), now))
-            .flatMap(retry -> Stream.of(retry.until(), retry.retryAfterDeadline()))
-            .filter(now::isBefore)
-            .min(Instant::compareTo));
-  }
-
-  static Requeue ofDeletion(List<StepOutcome> outcomes, Instant now) {
-    return outcomes.stream().anyMatch(StepOutcome.Failed.class::isInstance)
-            || StepOutcomes.hasConflict(outcomes)
-        ? Requeue.at(now.plus(Duration.ofSeconds(5)))
-        : Requeue.ON_CHANGE;
   }
 }

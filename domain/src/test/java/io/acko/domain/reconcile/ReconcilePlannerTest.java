@@ -205,7 +205,7 @@ class ReconcilePlannerTest {
     Map<String, String> force = Map.of(ForceRetryAnnotation.ANNOTATION, "true");
     ObservedCluster observed =
         Clusters.bare(Clusters.resource(paused, 1, ClusterStatus.NONE, force));
-    assertThat(reconcile(observed, List.of(), NOON).postStatusSteps()).isEmpty();
+    assertThat(reconcile(observed, List.of(), NOON).usedTokens()).isEmpty();
   }
 
   @ParameterizedTest
@@ -218,9 +218,7 @@ class ReconcilePlannerTest {
     ObservedCluster forced = withStatus(bad, open, 1, Map.of(annotation, "true"));
     ReconcileResult result = reconcile(forced, List.of(), NOON.plusSeconds(5));
     assertThat(result.status().orElseThrow().breaker().openCount()).isEqualTo(2);
-    assertThat(result.postStatusSteps())
-        .hasSize(1)
-        .allMatch(WriteStep.PatchMetadata.class::isInstance);
+    assertThat(result.usedTokens()).hasSize(1);
   }
 
   @Test

@@ -38,7 +38,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
     ClusterResource resource = context.resource();
     boolean hasFinalizer = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
-      // A protected cluster gets the finalizer from the previous stage.
+      // A protected cluster gets the finalizer from the previous policy.
       return hasFinalizer || resource.lifecycle().isProtected() || !isNeeded(context)
           ? new PolicyResult.InSync()
           : patch(resource, new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));

@@ -47,7 +47,7 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
   }
 
   /**
-   * This stage holds back the rest of the spec, which may be what lets a server start again. The
+   * This policy holds back the rest of the spec, which may be what lets a server start again. The
    * safety checks still protect the last replica if the factor is lowered first.
    */
   private static boolean needsCorrectedSpec(ReconcileContext context) {

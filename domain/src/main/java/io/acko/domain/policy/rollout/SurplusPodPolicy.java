@@ -25,7 +25,7 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
     return context.topology().statefulSets().stream()
         .filter(set -> set.surplus() > 0)
         .filter(set -> goesFirst(context.observed(), set))
-        // Later stages may have to clear the blocker, so they must not wait for it.
+        // Later policies may have to clear the blocker, so they must not wait for it.
         .filter(set -> isSafe(context, set))
         .findFirst()
         .map(set -> LastPodRemoval.remove(context, set))

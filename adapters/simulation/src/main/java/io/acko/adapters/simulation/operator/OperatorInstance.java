@@ -8,7 +8,6 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
-import io.acko.application.reconcile.ReconcileRun;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -32,6 +31,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private final SimulationEngine engine;
   private final RandomStream random;
   private final KubernetesPorts process;
+  private final ReconcilePlanner planner;
   private final ReconcileCluster reconcile;
   private final ReconcileLoop loop;
   private final Map<ClusterKey, IoRequest> pendingRequests = new TreeMap<>();
@@ -46,6 +46,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     this.engine = operator.engine();
     this.random = engine.seed().stream("latency" + operator.kubernetes().api().calls());
     this.process = operator.connect(this::changed);
+    this.planner = reconciliation;
     this.reconcile =
         wiring.wire(
             reconciliation,
@@ -77,7 +78,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   @Override
   public void start(ClusterKey key, Runnable reconcileRun) {
     operator.listeners().forEach(watch -> watch.onReconcileStart(key));
-    proceed(key, reconcile.begin(key, loop.memoryOf(key)));
+    proceed(key, new SuspendedReconcile(key, planner, loop.memoryOf(key), operator.clock().now()));
   }
 
   /** A poll only reads, so it needs no fault points of its own. */
@@ -113,17 +114,18 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     engine.addTrace("operator", "cluster removed", key.toString());
   }
 
-  private void proceed(ClusterKey key, ReconcileRun reconcileRun) {
-    IoRequest call = reconcileRun.next();
-    if (call instanceof IoRequest.Finish finish) {
-      finished(key, new ReconcileRunResult(finish, reconcileRun.memory()));
-      return;
+  private void proceed(ClusterKey key, SuspendedReconcile reconcileRun) {
+    switch (reconcileRun.await()) {
+      case SuspendedReconcile.Requesting(IoRequest call) -> {
+        pendingRequests.put(key, call);
+        later(() -> send(key, reconcileRun, operator.injectedBug().onRequest(call)));
+      }
+      case SuspendedReconcile.Ended(ReconcileRunResult end) -> finished(key, end);
+      case SuspendedReconcile.Failed(Throwable error) -> throw new IllegalStateException(error);
     }
-    pendingRequests.put(key, call);
-    later(() -> send(key, reconcileRun, operator.injectedBug().onRequest(call)));
   }
 
-  private void send(ClusterKey key, ReconcileRun reconcileRun, IoRequest call) {
+  private void send(ClusterKey key, SuspendedReconcile reconcileRun, IoRequest call) {
     pendingRequests.remove(key);
     CrashPlan.CrashPoint moment =
         isWrite(call) ? operator.crashAtNextWrite() : CrashPlan.CrashPoint.NOT_NOW;
@@ -140,7 +142,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
     operator.injectedBug().extraRequests(call).forEach(other -> perform(key, other));
     Runnable deliver =
-        () -> deliver(key, reconcileRun, call, operator.injectedBug().onResponse(call, response));
+        () -> deliver(key, reconcileRun, operator.injectedBug().onResponse(call, response));
     Duration wait = queued(call);
     if (wait.isZero()) {
       later(deliver);
@@ -165,15 +167,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
         : Duration.ZERO;
   }
 
-  private void deliver(
-      ClusterKey key, ReconcileRun reconcileRun, IoRequest call, IoResponse response) {
-    try {
-      reconcileRun.feed(response, operator.clock().now());
-    } catch (RuntimeException error) {
-      engine.addTrace("operator", "exception", call + " returned " + response + ": " + error);
-      finished(key, reconcileRun.abort(String.valueOf(error), operator.clock().now()));
-      return;
-    }
+  private void deliver(ClusterKey key, SuspendedReconcile reconcileRun, IoResponse response) {
+    reconcileRun.respond(response, operator.clock().now());
     proceed(key, reconcileRun);
   }
 
@@ -233,7 +228,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
           IoRequest.RecordEvent _ ->
           true;
       case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> false;
-      case IoRequest.DryRunApply _, IoRequest.VerifyVersions _, IoRequest.Finish _ -> false;
+      case IoRequest.DryRunApply _, IoRequest.VerifyVersions _ -> false;
     };
   }
 
@@ -251,7 +246,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
       case IoRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
       case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> key.toString();
-      case IoRequest.VerifyVersions _, IoRequest.Finish _ -> key.toString();
+      case IoRequest.VerifyVersions _ -> key.toString();
     };
   }
 }

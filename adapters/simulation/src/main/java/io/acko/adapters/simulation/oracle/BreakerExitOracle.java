@@ -49,7 +49,7 @@ public final class BreakerExitOracle implements Oracle {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    ReconcileReport report = end.finish().report();
+    ReconcileReport report = end.report();
     report
         .decision()
         .ifPresent(

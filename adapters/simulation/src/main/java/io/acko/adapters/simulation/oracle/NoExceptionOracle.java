@@ -13,8 +13,8 @@ public final class NoExceptionOracle implements Oracle {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    if (end.finish().report().isInternalError()) {
-      violations.report(this, key + ": " + end.finish().report().earlyEndReason());
+    if (end.report().isInternalError()) {
+      violations.report(this, key + ": " + end.report().earlyEndReason());
     }
   }
 }

@@ -49,7 +49,7 @@ public final class PdbOracle implements Oracle {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    ReconcileReport report = end.finish().report();
+    ReconcileReport report = end.report();
     if (apiFailed) {
       return;
     }
@@ -77,7 +77,7 @@ public final class PdbOracle implements Oracle {
             .anyMatch(
                 retry ->
                     retry.isWaiting(PlannedStep.Role.PROTECTIVE, decision.at())
-                        || (endedEarly && decision.at().isBefore(retry.until())));
+                        || (endedEarly && decision.at().isBefore(retry.backoff().until())));
     boolean deletesOrAdopts =
         decision.plan().steps().stream()
             .filter(step -> step.target().equals(pdb))

@@ -75,8 +75,7 @@ public final class PermanentFailureOracle implements Oracle {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    end.finish()
-        .report()
+    end.report()
         .decision()
         .filter(decision -> decision.mode() instanceof ReconcileMode.Invalid)
         .ifPresent(
@@ -149,8 +148,7 @@ public final class PermanentFailureOracle implements Oracle {
           IoRequest.VerifyVersions _,
           IoRequest.Observe _,
           IoRequest.RecordEvent _,
-          IoRequest.UpdateStatus _,
-          IoRequest.Finish _ ->
+          IoRequest.UpdateStatus _ ->
           false;
     };
   }

@@ -114,11 +114,7 @@ public final class TransientFailureOracle implements Oracle {
           IoRequest.UpdateStatus _,
           IoRequest.RecordEvent _ ->
           false;
-      case IoRequest.ReadConfig _,
-          IoRequest.DryRunApply _,
-          IoRequest.VerifyVersions _,
-          IoRequest.Finish _ ->
-          false;
+      case IoRequest.ReadConfig _, IoRequest.DryRunApply _, IoRequest.VerifyVersions _ -> false;
     };
   }
 
@@ -186,7 +182,7 @@ public final class TransientFailureOracle implements Oracle {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    ReconcileReport report = end.finish().report();
+    ReconcileReport report = end.report();
     if (report.decision().isEmpty() || report.result().isEmpty()) {
       return;
     }

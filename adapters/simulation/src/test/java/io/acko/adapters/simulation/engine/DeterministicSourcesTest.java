@@ -14,9 +14,17 @@ import org.junit.jupiter.api.Test;
 class DeterministicSourcesTest {
   private static final Path SOURCES = Path.of("src/main/java/io/acko/adapters/simulation");
 
-  /** Code that runs around the simulations, and a cache that is never iterated. */
+  /**
+   * Code that runs around the simulations, a cache that is never iterated, and a thread that runs
+   * only while the simulation waits.
+   */
   private static final List<String> EXEMPT =
-      List.of("command", "report", "scenario/seedrun", "kubernetes/StoredObject.java");
+      List.of(
+          "command",
+          "report",
+          "scenario/seedrun",
+          "kubernetes/StoredObject.java",
+          "operator/SuspendedReconcile.java");
 
   private static final Pattern FORBIDDEN =
       Pattern.compile(

@@ -40,7 +40,8 @@ public final class SeedRunner {
     int cores = Runtime.getRuntime().availableProcessors();
     SeedResultCollector results = new SeedResultCollector();
     AtomicLong next = new AtomicLong(from);
-    try (ExecutorService threads = Executors.newFixedThreadPool(cores)) {
+    // Between virtual threads, the handover to a reconcile needs no context switch.
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> workers = new ArrayList<>();
       for (int i = 0; i < cores; i++) {
         workers.add(threads.submit(() -> work(next, from + count, count, results, began)));

@@ -22,13 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retry-After is honoured even if it cannot be stored in the status. */
-class RetryBackoffTest {
+class RetryAfterTest {
   private static final Duration ASKED = Duration.ofMinutes(7);
   private final ReconcilePlanner reconciliation =
       new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
@@ -58,7 +59,7 @@ class RetryBackoffTest {
     reconcileRun(view);
 
     assertThat(asked).contains(IoRequest.Write.class, IoRequest.UpdateStatus.class);
-    assertThat(memory.backoff().retryAfter()).isEmpty();
+    assertThat(memory.isBackingOff()).isFalse();
   }
 
   /** Otherwise a clock that was briefly a day ahead would cause a wait of one day. */
@@ -112,7 +113,7 @@ class RetryBackoffTest {
     published = done();
     reconcileRun(view);
 
-    assertThat(memory.backoff().retryAfter()).isEmpty();
+    assertThat(memory.isBackingOff()).isFalse();
   }
 
   @ParameterizedTest
@@ -127,11 +128,11 @@ class RetryBackoffTest {
     reconcileRun(forced);
     assertThat(asked)
         .containsOnlyOnce(IoRequest.Write.class)
-        .endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class, IoRequest.Finish.class);
+        .endsWith(IoRequest.UpdateStatus.class, IoRequest.Write.class);
     at = until.minusMillis(1);
 
     assertThat(reconcileRun(cameOff ? there : forced)).contains(until);
-    assertThat(asked).containsExactly(IoRequest.Observe.class, IoRequest.Finish.class);
+    assertThat(asked).containsExactly(IoRequest.Observe.class);
   }
 
   @ParameterizedTest
@@ -171,28 +172,24 @@ class RetryBackoffTest {
   /** Runs one reconcile and returns the requeue time. */
   private Optional<Instant> reconcileRun(ObservedCluster seen) {
     asked.clear();
-    ReconcileRun reconcileRun = new ReconcileRun(Clusters.KEY, reconciliation, memory, at);
-    while (true) {
-      IoRequest call = reconcileRun.next();
-      asked.add(call.getClass());
-      switch (call) {
-        case IoRequest.Observe _ ->
-            reconcileRun.feed(new IoResponse.Observed(new ReadResult.Found<>(seen)), at);
-        case IoRequest.DryRunApply _ ->
-            reconcileRun.feed(new IoResponse.DryRunCompleted(List.of()), at);
-        case IoRequest.VerifyVersions _ ->
-            reconcileRun.feed(
-                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen))), at);
-        case IoRequest.Write _ -> reconcileRun.feed(new IoResponse.Executed(written), at);
-        case IoRequest.RecordEvent _ -> reconcileRun.feed(new IoResponse.EventRecorded(), at);
-        case IoRequest.UpdateStatus _ -> reconcileRun.feed(new IoResponse.Executed(published), at);
-        case IoRequest.ReadNodes _, IoRequest.ReadConfig _, IoRequest.SendCommands _ ->
-            throw new IllegalStateException(call.toString());
-        case IoRequest.Finish end -> {
-          memory = reconcileRun.memory();
-          return end.requeue().at();
-        }
-      }
-    }
+    Function<IoRequest, IoResponse> io =
+        call -> {
+          asked.add(call.getClass());
+          return switch (call) {
+            case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(seen));
+            case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
+            case IoRequest.VerifyVersions _ ->
+                new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(seen)));
+            case IoRequest.Write _ -> new IoResponse.Executed(written);
+            case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
+            case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
+            case IoRequest.ReadNodes _, IoRequest.ReadConfig _, IoRequest.SendCommands _ ->
+                throw new IllegalStateException(call.toString());
+          };
+        };
+    ReconcileRunResult end =
+        new ReconcileRun(Clusters.KEY, reconciliation, memory, io, () -> at).run();
+    memory = end.memory();
+    return end.requeue().at();
   }
 }

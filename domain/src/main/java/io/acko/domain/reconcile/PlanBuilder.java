@@ -10,8 +10,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.reconcile.PipelineStage.BlockedBy;
-import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,35 +17,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Evaluates the stages of a pipeline and merges the results of their policies.
+ * Evaluates policies in order and merges their results into one plan.
  *
  * <ol>
- *   <li>Steps are planned in policy order.
- *   <li>After a validation failure, stages blocked by {@link BlockedBy#INVALID_SPEC} are skipped.
- *   <li>After a wait, the steps of stages blocked by {@link BlockedBy#WAIT} are dropped. Every wait
- *       is reported.
- *   <li>A result that changes the disruption state is exclusive, because other writes would
- *       invalidate the observation it was approved on. No later step is planned. If earlier steps
- *       are planned, the result itself is left to the next reconcile.
- *   <li>For the same reason, the state that the first wait asks to persist is persisted only if no
- *       steps are planned before it.
- *   <li>The steps of a protective stage are always planned. No later step applies the same object.
- *   <li>A write that is backing off is left out, and so is every step that depends on it.
+ *   <li>After a failure or a wait, only protective steps are planned. Every wait is reported.
+ *   <li>A result that changes the operator state needs a reconcile of its own, because other writes
+ *       would invalidate the observation that it is based on. It ends the plan, and is left to the
+ *       next reconcile if steps precede it.
+ *   <li>A write that is backing off or already planned is left out, with the steps that depend on
+ *       it.
  * </ol>
  *
- * <p>Optional steps do not count as planned steps in rules 4 and 5. Neither does the retry of a
- * write that the stage does not depend on, or a write that keeps failing would stop a rollout. Such
- * a retry is postponed instead, so that it cannot delay an approved disruption.
+ * <p>Optional steps do not count in rule 2. Neither does the retry of a write that the policy does
+ * not depend on, or a write that keeps failing would stop a rollout. That retry is postponed.
  */
-final class PipelineEvaluation {
+final class PlanBuilder {
   private final ReconcileContext context;
+  private final ReconcileContext inEffect;
   private final WriteRetries retries;
   private final List<PlannedStep> steps = new ArrayList<>();
 
   /** Every step that a policy asked for, whether or not it is planned. */
   private final List<WriteStep> requested = new ArrayList<>();
 
-  /** The steps that are left out by rule 6 or 7, and hold up the steps that depend on them. */
+  /** The steps that are left out by rule 3, and hold up the steps that depend on them. */
   private final List<WriteStep> backingOff = new ArrayList<>();
 
   private final List<List<WriteStep>> unfinishedWork = new ArrayList<>();
@@ -58,66 +51,78 @@ final class PipelineEvaluation {
   private Optional<PersistedOperatorState> waitState = Optional.empty();
   private boolean planClosed;
 
-  private PipelineEvaluation(ReconcileContext context, WriteRetries retries) {
+  /** How the steps of one policy are planned; sequential ones also depend on each other. */
+  private record Placement(
+      PlannedStep.Role role, List<Dependency> dependencies, boolean sequential) {
+    boolean protective() {
+      return role == PlannedStep.Role.PROTECTIVE;
+    }
+  }
+
+  /** Starts an empty plan; {@code inEffect} has the last valid spec, for protective policies. */
+  PlanBuilder(ReconcileContext context, ReconcileContext inEffect, WriteRetries retries) {
     this.context = context;
+    this.inEffect = inEffect;
     this.retries = retries;
   }
 
-  /** Evaluates the stages that run in the given mode, the protective ones with {@code inEffect}. */
-  static PipelineEvaluation evaluate(
-      List<PipelineStage> stages,
-      Mode mode,
-      ReconcileContext context,
-      ReconcileContext inEffect,
-      WriteRetries retries) {
-    PipelineEvaluation results = new PipelineEvaluation(context, retries);
-    for (PipelineStage stage : stages) {
-      boolean skipped =
-          results.failure.isPresent() && stage.blockedBy().contains(BlockedBy.INVALID_SPEC);
-      if (stage.modes().contains(mode) && !skipped) {
-        for (ReconcilePolicy policy : stage.policies()) {
-          results.add(stage, policy.evaluate(stage.protective() ? inEffect : context));
-        }
-      }
-    }
-    return results;
+  /** Adds steps that run in order, once the earlier writes of these kinds have succeeded. */
+  void add(ReconcilePolicy policy, Dependency... dependencies) {
+    evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), true));
   }
 
-  private void add(PipelineStage stage, PolicyResult result) {
-    switch (result) {
+  /** Adds steps that each write their own object, and depend on no object of another rack. */
+  void addIndependent(ReconcilePolicy policy, Dependency... dependencies) {
+    evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), false));
+  }
+
+  /** Adds steps that nothing blocks. */
+  void addProtective(ReconcilePolicy policy) {
+    evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(), false));
+  }
+
+  /** Adds steps whose failure affects only the condition {@code MonitoringActive}. */
+  void addMonitoring(ReconcilePolicy policy) {
+    evaluate(policy, new Placement(PlannedStep.Role.MONITORING, List.of(), false));
+  }
+
+  private void evaluate(ReconcilePolicy policy, Placement placement) {
+    if (failure.isPresent() && !placement.protective()) {
+      return;
+    }
+    switch (policy.evaluate(placement.protective() ? inEffect : context)) {
       case PolicyResult.InSync _ -> {}
       case PolicyResult.Fail(Failure rejected) -> failure = Optional.of(failure.orElse(rejected));
       case PolicyResult.Wait wait -> {
-        if (waits.isEmpty() && !hasPrecedingSteps(stage)) {
+        if (waits.isEmpty() && !hasPrecedingSteps(placement)) {
           waitState = wait.state();
         }
         waits.add(wait);
-        unfinishedWork.add(dependencies(stage));
+        unfinishedWork.add(dependencies(placement));
       }
       case PolicyResult.Apply apply -> {
-        addResult(stage, apply);
+        addResult(placement, apply);
         requested.addAll(apply.steps());
       }
     }
   }
 
-  private void addResult(PipelineStage stage, PolicyResult.Apply apply) {
-    if (!stage.protective()
-        && (planClosed || (!waits.isEmpty() && stage.blockedBy().contains(BlockedBy.WAIT)))) {
+  private void addResult(Placement placement, PolicyResult.Apply apply) {
+    if (!placement.protective() && (planClosed || !waits.isEmpty())) {
       return;
     }
     if (apply.stateAlways().isPresent() || apply.stateOnSuccess().isPresent()) {
-      addExclusive(stage, apply);
+      addExclusive(placement, apply);
     } else {
-      addSteps(stage, apply.steps());
+      addSteps(placement, apply.steps());
     }
   }
 
-  private void addExclusive(PipelineStage stage, PolicyResult.Apply apply) {
-    if (stage.protective()) {
-      // A protective write that keeps failing holds up only the stages that depend on it.
+  private void addExclusive(Placement placement, PolicyResult.Apply apply) {
+    if (placement.protective()) {
+      // A protective write that keeps failing holds up only the policies that depend on it.
       planClosed |= apply.steps().stream().noneMatch(this::isRetry);
-      boolean waiting = apply.steps().stream().anyMatch(step -> mustWait(stage, step));
+      boolean waiting = apply.steps().stream().anyMatch(step -> mustWait(placement, step));
       exclusive =
           Optional.of(
               waiting
@@ -126,18 +131,18 @@ final class PipelineEvaluation {
       if (waiting) {
         backingOff.addAll(apply.steps());
       } else {
-        addSteps(stage, apply.steps());
+        addSteps(placement, apply.steps());
       }
       return;
     }
     planClosed = true;
-    if (exclusive.isPresent() || hasPrecedingSteps(stage)) {
+    if (exclusive.isPresent() || hasPrecedingSteps(placement)) {
       if (apply.steps().stream().noneMatch(this::isRetry)) {
-        unfinishedWork.add(dependencies(stage));
+        unfinishedWork.add(dependencies(placement));
       }
       return;
     }
-    if (apply.steps().stream().anyMatch(step -> mustWait(stage, step))) {
+    if (apply.steps().stream().anyMatch(step -> mustWait(placement, step))) {
       // Keeps a recorded disruption. Cancelling, fencing and recording it again would be a loop.
       Optional<PersistedOperatorState> unchanged = Optional.of(context.operatorState());
       exclusive = Optional.of(new PolicyResult.Apply(List.of(), unchanged, Optional.empty()));
@@ -146,11 +151,11 @@ final class PipelineEvaluation {
     }
     exclusive = Optional.of(apply);
     steps.removeIf(one -> !one.step().isBestEffort() && one.role() != PlannedStep.Role.PROTECTIVE);
-    addSteps(stage, apply.steps());
+    addSteps(placement, apply.steps());
   }
 
-  private void addSteps(PipelineStage stage, List<WriteStep> added) {
-    List<WriteStep> earlier = dependencies(stage);
+  private void addSteps(Placement placement, List<WriteStep> added) {
+    List<WriteStep> earlier = dependencies(placement);
     for (int i = 0; i < added.size(); i++) {
       WriteStep step = added.get(i);
       if (isAlreadyApplied(step)) {
@@ -161,31 +166,32 @@ final class PipelineEvaluation {
         continue;
       }
       List<WriteStep> needed =
-          stage.steps() == PipelineStage.Steps.SEQUENTIAL
+          placement.sequential()
               ? Stream.concat(
                       earlier.stream(), added.stream().limit(i).filter(one -> !one.isBestEffort()))
                   .toList()
               : earlier.stream()
                   .filter(one -> !Dependency.inDifferentRacks(step, one, context))
                   .toList();
-      if (mustWait(stage, step) || needed.stream().anyMatch(backingOff::contains)) {
+      if (mustWait(placement, step) || needed.stream().anyMatch(backingOff::contains)) {
         backingOff.add(step);
       } else {
-        steps.add(new PlannedStep(step, stage.role(), needed));
+        steps.add(new PlannedStep(step, placement.role(), needed));
       }
     }
   }
 
-  /** Returns the steps so far, planned or backing off, that the stage depends on. */
-  private List<WriteStep> dependencies(PipelineStage stage) {
+  /** Returns the steps so far, planned or backing off, that the policy depends on. */
+  private List<WriteStep> dependencies(Placement placement) {
     return Stream.concat(steps.stream().map(PlannedStep::step), backingOff.stream())
-        .filter(step -> stage.dependencies().stream().anyMatch(one -> one.matches(step, context)))
+        .filter(
+            step -> placement.dependencies().stream().anyMatch(one -> one.matches(step, context)))
         .toList();
   }
 
-  /** Returns whether steps so far keep the stage from changing the state (rules 4 and 5). */
-  private boolean hasPrecedingSteps(PipelineStage stage) {
-    return !dependencies(stage).isEmpty()
+  /** Returns whether steps so far keep the policy from changing the state (rule 2). */
+  private boolean hasPrecedingSteps(Placement placement) {
+    return !dependencies(placement).isEmpty()
         || steps.stream().anyMatch(one -> !one.isOptional() && !isRetry(one.step()));
   }
 
@@ -202,13 +208,13 @@ final class PipelineEvaluation {
     return retries.all().stream().anyMatch(retry -> retry.appliesTo(step));
   }
 
-  private boolean mustWait(PipelineStage stage, WriteStep step) {
+  private boolean mustWait(Placement placement, WriteStep step) {
     return retries.all().stream()
         .anyMatch(
             retry ->
-                (retry.appliesTo(step) && retry.isWaiting(stage.role(), context.now()))
+                (retry.appliesTo(step) && retry.isWaiting(placement.role(), context.now()))
                     || (retry.isThrottling(context.now())
-                        && (stage.role() != PlannedStep.Role.PROTECTIVE
+                        && (placement.role() != PlannedStep.Role.PROTECTIVE
                             || retry.last().planned().step().target().equals(step.target()))));
   }
 

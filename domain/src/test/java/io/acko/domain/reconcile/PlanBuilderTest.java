@@ -13,20 +13,15 @@ import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.reconcile.PipelineStage.BlockedBy;
-import io.acko.domain.reconcile.PipelineStage.Mode;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PersistedOperatorState;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class PipelineEvaluationTest {
+class PlanBuilderTest {
   private static final WriteStep SERVICE = apply(ObjectKind.SERVICE);
   private static final WriteStep CONFIG_MAP = apply(ObjectKind.CONFIG_MAP);
   private static final WriteStep PDB = apply(ObjectKind.POD_DISRUPTION_BUDGET);
@@ -39,21 +34,13 @@ class PipelineEvaluationTest {
   private static final Failure FAILURE = new Failure.Unexpected("failed");
 
   @Test
-  void runsAStageOnlyInItsModes() {
-    PipelineStage paused =
-        new PipelineStage("Paused", Set.of(Mode.PAUSED), Set.of(), _ -> act(PDB));
-
-    assertThat(evaluate(paused, stage(act(SERVICE))).plan().steps()).containsExactly(SERVICE);
-  }
-
-  @Test
-  void anInvalidSpecSkipsOnlyTheStagesItBlocks() {
-    PipelineEvaluation results =
+  void anInvalidSpecLeavesOnlyProtectiveSteps() {
+    PlanBuilder results =
         evaluate(
-            stage(new PolicyResult.Fail(FAILURE)),
-            stage(act(SERVICE)),
-            stage(waitFor("Skipped")),
-            despite(BlockedBy.INVALID_SPEC, act(PDB)));
+            policy(new PolicyResult.Fail(FAILURE)),
+            policy(act(SERVICE)),
+            policy(waitFor("Skipped")),
+            protective(act(PDB)));
 
     assertThat(results.failure()).contains(FAILURE);
     assertThat(results.waits()).isEmpty();
@@ -61,26 +48,26 @@ class PipelineEvaluationTest {
   }
 
   @Test
-  void aWaitDropsOnlyTheStepsOfStagesItBlocks() {
-    PipelineEvaluation results =
+  void aWaitLeavesOnlyProtectiveSteps() {
+    PlanBuilder results =
         evaluate(
-            stage(act(SERVICE)),
-            stage(waitFor("First")),
-            stage(act(CONFIG_MAP)),
-            despite(BlockedBy.WAIT, act(PDB)),
-            stage(waitFor("Second")));
+            policy(act(SERVICE)),
+            policy(waitFor("First")),
+            policy(act(CONFIG_MAP)),
+            protective(act(PDB)),
+            policy(waitFor("Second")));
 
     assertThat(results.plan().steps()).containsExactly(SERVICE, PDB);
     assertThat(results.waits()).extracting(WaitReason::reason).containsExactly("First", "Second");
   }
 
   @Test
-  void aFailedStepSkipsOnlyTheStagesThatDependOnIt() {
+  void aFailedStepSkipsOnlyThePoliciesThatDependOnIt() {
     ReconcilePlan plan =
         evaluate(
-                stage(act(CONFIG_MAP)),
-                stage(act(SERVICE)).dependingOn(Dependency.CONFIG_MAP),
-                stage(act(PDB)))
+                policy(act(CONFIG_MAP)),
+                policy(act(SERVICE), Dependency.CONFIG_MAP),
+                policy(act(PDB)))
             .plan();
     StepOutcome failed = new StepOutcome.Failed(FAILURE);
     StepOutcome done = new StepOutcome.Unchanged();
@@ -93,15 +80,15 @@ class PipelineEvaluationTest {
 
   @Test
   void aFailedBestEffortStepBlocksNothing() {
-    ReconcilePlan plan = evaluate(stage(act(BEST_EFFORT)), stage(act(SERVICE))).plan();
+    ReconcilePlan plan = evaluate(policy(act(BEST_EFFORT)), policy(act(SERVICE))).plan();
 
     assertThat(plan.next(List.of(new StepOutcome.Failed(FAILURE)))).contains(SERVICE);
   }
 
   @Test
   void aStateChangeEndsThePlan() {
-    PipelineEvaluation results =
-        evaluate(stage(act(BEST_EFFORT)), stage(EXCLUSIVE), despite(BlockedBy.WAIT, act(SERVICE)));
+    PlanBuilder results =
+        evaluate(policy(act(BEST_EFFORT)), policy(EXCLUSIVE), policy(act(SERVICE)));
 
     assertThat(results.plan().steps()).containsExactly(BEST_EFFORT, PDB);
     assertThat(results.stateAlways()).isEqualTo(STATE);
@@ -110,8 +97,8 @@ class PipelineEvaluationTest {
 
   @Test
   void aStateChangeIsDeferredAfterRequiredSteps() {
-    PipelineEvaluation results =
-        evaluate(stage(act(SERVICE)), stage(EXCLUSIVE), stage(act(CONFIG_MAP)));
+    PlanBuilder results =
+        evaluate(policy(act(SERVICE)), policy(EXCLUSIVE), policy(act(CONFIG_MAP)));
 
     assertThat(results.plan().steps()).containsExactly(SERVICE);
     assertThat(results.stateAlways()).isEmpty();
@@ -120,31 +107,32 @@ class PipelineEvaluationTest {
 
   @Test
   void onlyTheFirstWaitPersistsStateAndOnlyWithoutRequiredSteps() {
-    PipelineStage persisting =
-        stage(new PolicyResult.Wait(new WaitReason("Confirming", "", Optional.empty()), STATE));
+    Policy persisting =
+        policy(new PolicyResult.Wait(new WaitReason("Confirming", "", Optional.empty()), STATE));
 
-    assertThat(evaluate(stage(act(BEST_EFFORT)), persisting).stateAlways()).isEqualTo(STATE);
-    assertThat(evaluate(stage(act(SERVICE)), persisting).stateAlways()).isEmpty();
-    assertThat(evaluate(stage(waitFor("First")), persisting).stateAlways()).isEmpty();
+    assertThat(evaluate(policy(act(BEST_EFFORT)), persisting).stateAlways()).isEqualTo(STATE);
+    assertThat(evaluate(policy(act(SERVICE)), persisting).stateAlways()).isEmpty();
+    assertThat(evaluate(policy(waitFor("First")), persisting).stateAlways()).isEmpty();
   }
 
-  private static PipelineEvaluation evaluate(PipelineStage... stages) {
+  private static PlanBuilder evaluate(Policy... policies) {
     ReconcileContext context =
         new ReconcileContext(Clusters.bare(Clusters.resource(Clusters.spec(3))), Clusters.NOON);
-    return PipelineEvaluation.evaluate(
-        List.of(stages), Mode.ACTIVE, context, context, WriteRetries.NONE);
+    PlanBuilder plan = new PlanBuilder(context, context, WriteRetries.NONE);
+    List.of(policies).forEach(policy -> policy.addTo(plan));
+    return plan;
   }
 
-  private static PipelineStage stage(PolicyResult result) {
-    return stage(EnumSet.allOf(BlockedBy.class), _ -> result);
+  private interface Policy {
+    void addTo(PlanBuilder plan);
   }
 
-  private static PipelineStage despite(BlockedBy ignored, PolicyResult result) {
-    return stage(EnumSet.complementOf(EnumSet.of(ignored)), _ -> result);
+  private static Policy policy(PolicyResult result, Dependency... dependencies) {
+    return plan -> plan.add(_ -> result, dependencies);
   }
 
-  private static PipelineStage stage(Set<BlockedBy> blockedBy, ReconcilePolicy policy) {
-    return new PipelineStage("Test", Set.of(Mode.ACTIVE), blockedBy, policy);
+  private static Policy protective(PolicyResult result) {
+    return plan -> plan.addProtective(_ -> result);
   }
 
   private static PolicyResult act(WriteStep step) {

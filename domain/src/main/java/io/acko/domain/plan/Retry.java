@@ -1,0 +1,66 @@
+package io.acko.domain.plan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The backoff of one object, whether a cluster's child, its status or a backup. It is kept in
+ * memory, and ends if the clock is set back.
+ *
+ * @param attempts the number of consecutive attempts
+ * @param since when the last attempt ended
+ * @param until the earliest time of the next attempt
+ * @param throttledUntil the end of a {@code Retry-After}; {@code since} if there was none
+ */
+public record Retry(int attempts, Instant since, Instant until, Instant throttledUntil) {
+  public static final Retry NONE = new Retry(0, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+
+  /** Even an immediate retry gives the caches this long, unless a watch event comes first. */
+  private static final Duration MIN_TIMER = Duration.ofMillis(250);
+
+  /**
+   * Returns the backoff after one more attempt that did not reach the desired state.
+   *
+   * @param onFailure the schedule if the attempt failed without a {@code Retry-After}
+   * @param seed the seed of the jitter
+   */
+  public Retry next(StepOutcome outcome, RetrySchedule onFailure, String seed, Instant now) {
+    RetrySchedule schedule =
+        switch (outcome) {
+          case StepOutcome.Failed _ ->
+              outcome.retryAfter().isPresent() && onFailure != RetrySchedule.SLOW
+                  ? RetrySchedule.THROTTLED
+                  : onFailure;
+          case StepOutcome.Conflict _,
+              StepOutcome.Done _,
+              StepOutcome.Unchanged _,
+              StepOutcome.Deferred _ ->
+              RetrySchedule.CONFLICT;
+        };
+    Instant requested = now.plus(outcome.retryAfter().orElse(Duration.ZERO));
+    return new Retry(
+        attempts + 1, now, requested.plus(schedule.delay(attempts + 1, seed)), requested);
+  }
+
+  /** Returns whether the next attempt is not due yet. */
+  public boolean isWaiting(Instant now) {
+    return !now.isBefore(since) && now.isBefore(until);
+  }
+
+  /** Returns whether a {@code Retry-After} is in effect. */
+  public boolean isThrottled(Instant now) {
+    return !now.isBefore(since) && now.isBefore(throttledUntil);
+  }
+
+  /** Returns when to reconcile for the next attempt. */
+  public Instant dueAt() {
+    return Collections.max(List.of(until, since.plus(MIN_TIMER)));
+  }
+
+  /** Allows the next attempt at once. If that fails too, the delay continues to grow. */
+  public Retry withoutDelay() {
+    return new Retry(attempts, since, since, since);
+  }
+}

@@ -1,0 +1,38 @@
+package io.acko.domain.plan;
+
+import io.acko.domain.breaker.Backoff;
+import java.time.Duration;
+
+/**
+ * Every backoff other than that of the circuit breaker, which covers the failed writes that apply
+ * the spec. Each delay doubles from its first value up to its cap.
+ */
+public enum RetrySchedule {
+  /** A write conflicted or had no effect, as with a stale cache. */
+  CONFLICT(2, Duration.ofSeconds(1), Duration.ofMinutes(1)),
+  /** Added to a repeated {@code Retry-After}, so that other writes can run in between. */
+  THROTTLED(1, Duration.ofSeconds(1), Duration.ofSeconds(16)),
+  /** A write failed that must not wait for the breaker: for protection, a deletion or a backup. */
+  URGENT(0, Duration.ofSeconds(1), Duration.ofMinutes(1)),
+  /** The status, which holds the breaker, could not be written. */
+  STATUS(0, Duration.ofSeconds(1), Duration.ofMinutes(5)),
+  /** A monitoring object could not be written, or the operator threw an exception. */
+  SLOW(0, Duration.ofSeconds(30), Duration.ofMinutes(5));
+
+  private final int immediateRetries;
+  private final Duration first;
+  private final Duration cap;
+
+  RetrySchedule(int immediateRetries, Duration first, Duration cap) {
+    this.immediateRetries = immediateRetries;
+    this.first = first;
+    this.cap = cap;
+  }
+
+  /** Returns the delay after this many consecutive attempts; the seed determines its jitter. */
+  Duration delay(int attempts, String seed) {
+    return attempts <= immediateRetries
+        ? Duration.ZERO
+        : new Backoff(first, cap).jittered(attempts - immediateRetries, seed);
+  }
+}
