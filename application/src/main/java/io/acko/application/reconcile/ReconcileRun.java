@@ -184,7 +184,7 @@ public final class ReconcileRun {
     planned = Optional.of(decision);
     retries = decision.retries();
     if (retries.awaitsStatus()) {
-      protect(decision);
+      runProtectiveSteps(decision);
       return awaitStatus("waiting for a Retry-After or a backoff");
     }
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision)) {
@@ -248,7 +248,7 @@ public final class ReconcileRun {
       }
     }
     if (!confirmation.succeeded()) {
-      protect(decision);
+      runProtectiveSteps(decision);
       return statusNotWritten(resource(decision), confirmation);
     }
     return execute(decision);
@@ -321,7 +321,7 @@ public final class ReconcileRun {
   }
 
   /** Closes the PDB and lets pods start in a reconcile that cannot write the status. */
-  private void protect(ReconcileDecision decision) {
+  private void runProtectiveSteps(ReconcileDecision decision) {
     runUnreported(
         decision,
         step ->

@@ -56,7 +56,7 @@ public final class DisruptionProgress {
     if (!hasStarted(entry, observed)) {
       return Stream.of(unstarted);
     }
-    Disruption started = entry.withStage(Stage.STARTED);
+    Disruption started = entry.started();
     Predicate<String> remains =
         pod -> remainingTargets(entry, observed).contains(new ObjectRef(ObjectKind.POD, pod));
     return entry.isScaleDown()

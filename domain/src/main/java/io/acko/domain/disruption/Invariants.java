@@ -102,7 +102,7 @@ final class Invariants {
     if (!effect.endsStall()) {
       require(OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS, STABLE);
     }
-    if (isByOperator() && !effect.repairs()) {
+    if (isByOperator() && !effect.replacesBrokenPod()) {
       require(NO_OTHER_DISRUPTION);
     }
   }

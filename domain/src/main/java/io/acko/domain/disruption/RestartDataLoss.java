@@ -39,7 +39,9 @@ final class RestartDataLoss {
         .anyMatch(pvc -> pvc.pod().equals(pod) && pvc.object().terminating())) {
       return Optional.of("a PVC of the pod is being deleted");
     }
-    return context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()
+    // No spec counts as applied during a stall, so each further enlargement would be blocked.
+    return context.effect().endsStall()
+            || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()
         ? Optional.empty()
         : Optional.of(
             "the new pod may not find them: the pod runs neither the last applied nor the desired"

@@ -133,14 +133,14 @@ public record SafetyContext(
   }
 
   /**
-   * Returns whether {@code maxIgnorablePods} can exclude the pod. That never applies to a pod that
-   * the operator restarted, or a bad change would spread to the next pod.
+   * Returns whether {@code maxIgnorablePods} can exclude the pod. That never applies to a desired
+   * pod that the operator restarted, or a bad change would spread to the next pod.
    */
   boolean isIgnorable(String name) {
     return pod(name)
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
             .isPresent()
-        && !operatorState.journal().restarts(name)
+        && !(operatorState.journal().restarts(name) && facts(name).desired())
         && operatorState
             .disruption()
             .refill()

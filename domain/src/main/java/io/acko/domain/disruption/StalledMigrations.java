@@ -4,7 +4,6 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterStableResponse;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.util.List;
@@ -43,11 +42,10 @@ public final class StalledMigrations {
 
   /** Returns whether every member serves, and only the restart of these pods can end a stall. */
   static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
-    DisruptionState state = context.operatorState().disruption();
+
     return (isStalledWithAllReplicas(context) || awaitsFreeBlocks(context, pods))
         && context.members().stream()
-            .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent())
-        && state.journal().scaleDown().isEmpty();
+            .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent());
   }
 
   /** The pods may hold the only replica of some records, so all data has to be on PVCs. */
@@ -63,7 +61,6 @@ public final class StalledMigrations {
             .filter(before -> !before.lastChecked().plus(NO_PROGRESS).isAfter(context.now()))
             .isPresent()
         && MembershipChecks.rebalanced(context).isEmpty()
-        && context.operatorState().disruption().scaleDownRollback().isEmpty()
         && pods.stream().allMatch(pod -> StopWritesCheck.getsFreeBlocks(context, pod))
         && StopWritesCheck.lostInRestart(context).isEmpty();
   }

@@ -20,12 +20,14 @@ final class TimingChecks {
   static List<String> checkNoOtherDisruption(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     List<Disruption> started = context.operatorState().journal().started();
-    // Stopping the pods of an open restart or repair again takes no further pod away.
-    boolean repeats =
-        started.stream()
-            .anyMatch(entry -> entry.pods().keySet().equals(Set.copyOf(context.targets())));
+    // An open restart or repair may end only if its own pod is stopped again, or a stall is ended.
+    boolean repairs =
+        context.effect().endsStall()
+            || (!context.targets().isEmpty()
+                && started.stream()
+                    .anyMatch(entry -> entry.pods().keySet().containsAll(context.targets())));
     started.stream()
-        .filter(entry -> entry.isScaleDown() || !repeats)
+        .filter(entry -> entry.isScaleDown() || !repairs)
         .forEach(entry -> failures.add(unfinished(entry.pods().keySet())));
     context
         .operatorState()

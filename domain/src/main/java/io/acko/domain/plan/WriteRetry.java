@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  *
  * @param last the last attempt
  * @param backoff its own backoff, over consecutive attempts with this kind of outcome
- * @param breakerBackoff when the breaker's backoff ends, if the breaker has counted the failure
+ * @param breakerBackoff when the breaker's backoff ends, if the breaker has counted the failure. A
+ *     write of the spec then waits for this instead of its own backoff
  */
 public record WriteRetry(
     ReconcilePlan.Attempt last, Retry backoff, Optional<Instant> breakerBackoff) {

@@ -68,7 +68,13 @@ final class OutcomeEvaluator {
         && !DeletionPolicy.keepsRunning(decision.observed())) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
-      return new ReconcileResult(events, deleting, List.of(), retries.nextAttempt(now), retries);
+      // Nothing is polled now, and the backoff of a postponed write may have ended during this run.
+      Requeue recheck =
+          decision.plan().postponed().isEmpty()
+              ? Requeue.ON_CHANGE
+              : Requeue.at(now.plus(RequeueCalculator.STABLE_POLL_INTERVAL));
+      return new ReconcileResult(
+          events, deleting, List.of(), retries.nextAttempt(now).or(recheck), retries);
     }
     StatusInput result = result(decision, outcomes, transition, retries, now);
     ClusterStatus status = statusCalculator.calculate(result);

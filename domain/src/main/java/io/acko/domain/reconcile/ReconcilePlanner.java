@@ -101,18 +101,18 @@ public final class ReconcilePlanner {
       PlanBuilder results = evaluate(Mode.DELETING, context, context, retries);
       ReconcileMode mode = new ReconcileMode.Deleting(results.waits());
       return DeletionPolicy.keepsRunning(observed)
-          ? protect(mode, context, unchanged, retries)
+          ? suspend(mode, context, unchanged, retries)
           : decision(context, context, mode, results, unchanged);
     }
     if (resource.spec().paused()) {
-      return protect(new ReconcileMode.Paused(), context, unchanged, retries);
+      return suspend(new ReconcileMode.Paused(), context, unchanged, retries);
     }
     CircuitBreakerDecision permit = withTrialAfterRecovery(permit(resource, now), observed);
     if (permit
             instanceof
             CircuitBreakerDecision.Deny(CircuitBreakerTransition transition, Instant until)
         && !backsOffSingleWrites(transition.next(), retries, now)) {
-      return protect(new ReconcileMode.BreakerBlocked(until), context, transition, retries);
+      return suspend(new ReconcileMode.BreakerBlocked(until), context, transition, retries);
     }
     Mode phases = context.isHibernating() ? Mode.HIBERNATED : Mode.ACTIVE;
     ReconcileContext inEffect =
@@ -131,14 +131,14 @@ public final class ReconcilePlanner {
    */
   public ReconcileDecision reject(
       ReconcileDecision decision, Failure failure, ComputationCache cache) {
-    return protect(
+    return suspend(
         new ReconcileMode.Invalid(failure),
         new ReconcileContext(decision.observed(), decision.at(), delays, cache),
         new CircuitBreakerTransition(decision.breaker(), decision.events()),
         decision.retries());
   }
 
-  private static ReconcileDecision protect(
+  private static ReconcileDecision suspend(
       ReconcileMode mode,
       ReconcileContext context,
       CircuitBreakerTransition breaker,

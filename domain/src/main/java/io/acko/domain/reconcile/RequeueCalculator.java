@@ -67,8 +67,12 @@ final class RequeueCalculator {
           case BreakerOpenState open -> Requeue.at(open.nextTrial());
           case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
+    // Each reconcile repeats a failed protective write, so its backoff also spaces the polls.
+    boolean backsOff =
+        !(decision.mode() instanceof ReconcileMode.Active)
+            && StepOutcomes.failure(outcomes).isPresent();
     Requeue protection =
-        nodePoll(decision, status, now, delays)
+        (backsOff ? Requeue.ON_CHANGE : nodePoll(decision, status, now, delays))
             .or(stabilityConfirmation(decision, status, now, delays))
             .or(deferredSteps(outcomes, now));
     return switch (decision.mode()) {

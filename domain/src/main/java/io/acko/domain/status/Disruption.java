@@ -18,7 +18,8 @@ import java.util.function.Predicate;
  * @param pods the pods to restart or remove
  * @param wasReady whether the pods were ready, in which case the cluster key changes when they
  *     leave
- * @param clusterKey the cluster key of that reading; empty if no reading was required
+ * @param clusterKey the cluster key of that reading; empty if no reading was required, or if the
+ *     pods stopped after it was cancelled
  * @param startTime the time of that reading
  */
 public record Disruption(
@@ -66,6 +67,14 @@ public record Disruption(
 
   public Disruption withStage(Stage next) {
     return new Disruption(type, pods, wasReady, clusterKey, startTime, next);
+  }
+
+  /**
+   * Returns the entry once its pods have stopped. After a cancellation, no reading approves that.
+   */
+  public Disruption started() {
+    String key = stage == Stage.CANCELLED && !isScaleDown() ? "" : clusterKey;
+    return new Disruption(type, pods, wasReady, key, startTime, Stage.STARTED);
   }
 
   /** Returns the part that concerns these pods; empty if there is none. */

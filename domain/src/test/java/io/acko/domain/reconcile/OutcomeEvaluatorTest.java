@@ -3,10 +3,15 @@ package io.acko.domain.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
@@ -45,16 +50,21 @@ class OutcomeEvaluatorTest {
   void backsOffAfterRepeatedConflicts() {
     cluster.withoutObject(cluster.observed().resource().names().configMap(0));
     List<Long> waits = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      cluster.reconcile(CONFLICT);
-      Duration wait =
-          Duration.between(cluster.now(), cluster.lastResult().requeue().at().orElseThrow());
-      waits.add(wait.toMillis());
-      cluster.later(wait);
+    ReconcilePlanner planner = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+    WriteRetries retries = WriteRetries.NONE;
+    for (int i = 0; i < 9; i++) {
+      ReconcileDecision decision =
+          planner.plan(cluster.observed(), cluster.now(), new ComputationCache(), retries);
+      ReconcileResult result = planner.complete(decision, List.of(CONFLICT), cluster.now());
+      retries = result.retries();
+      Instant next = retries.nextAttempt(cluster.now()).at().orElseThrow();
+      assertThat(result.requeue().at().orElseThrow()).isBeforeOrEqualTo(next);
+      waits.add(Duration.between(cluster.now(), next).toMillis());
+      cluster.later(Duration.between(cluster.now(), next));
     }
 
-    // The nodes are still polled, so the delay grows no faster than the poll interval.
-    assertThat(waits).startsWith(500L).isSorted().endsWith(8_000L, 8_000L);
+    assertThat(waits).startsWith(250L, 250L).isSorted();
+    assertThat(waits.getLast()).isBetween(54_000L, 60_000L);
   }
 
   @Test

@@ -174,8 +174,9 @@ class ProtectionTest {
       cluster.later(delay);
     }
 
-    assertThat(delays).isSorted().endsWith(60_000L);
-    assertThat(delays.getFirst()).isBetween(900L, 1_000L);
+    assertThat(delays.subList(0, 7)).isSorted();
+    assertThat(delays.getLast()).isBetween(54_000L, 60_000L);
+    assertThat(delays.getFirst()).isBetween(900L, 1_100L);
     assertThat(
             cluster
                 .status()

@@ -229,8 +229,10 @@ class ReconcilePlannerTest {
     for (int n = 1; n <= 10; n++) {
       ObservedCluster observed = Clusters.bare(Clusters.resource(Clusters.spec(3), 1, status));
       ReconcileDecision decision = reconciler.plan(observed, now);
+      // The first step is the PDB, which does not wait for the breaker.
       List<StepOutcome> outcomes =
           List.of(
+              new StepOutcome.Unchanged(),
               new StepOutcome.Failed(new Failure.Rejected(FailureReason.API_SERVER_ERROR, "boom")));
       ReconcileResult result = reconciler.complete(decision, outcomes, now);
       status = result.status().orElseThrow();

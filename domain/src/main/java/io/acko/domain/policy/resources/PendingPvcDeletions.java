@@ -5,10 +5,11 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Completes the deletion of local PVCs for a planned restart, for example after an operator crash.
@@ -21,7 +22,23 @@ final class PendingPvcDeletions {
   private PendingPvcDeletions() {}
 
   static List<WriteStep> of(ReconcileContext context) {
-    SortedMap<String, Uid> restarted = restarted(context);
+    return context.operatorState().journal().started().stream()
+        .filter(entry -> entry.type() instanceof DisruptionType.Restart)
+        .filter(restart -> isStillApproved(restart, context.operatorState().disruption()))
+        .flatMap(restart -> of(context, restart.pods()).stream())
+        .toList();
+  }
+
+  /** The approval is for the last stable cluster, and only while no other node has left it. */
+  private static boolean isStillApproved(Disruption restart, DisruptionState state) {
+    return state
+            .lastStable()
+            .filter(stable -> stable.clusterKey().equals(restart.clusterKey()))
+            .isPresent()
+        && restart.pods().keySet().containsAll(state.lostNodes().keySet());
+  }
+
+  private static List<WriteStep> of(ReconcileContext context, SortedMap<String, Uid> restarted) {
     List<String> leaving =
         context.observed().pods().stream()
             .filter(ObservedPod::terminating)
@@ -31,14 +48,6 @@ final class PendingPvcDeletions {
     return leaving.isEmpty() || !areOthersReady(context, restarted)
         ? List.of()
         : LocalPvcs.release(context.observed(), leaving);
-  }
-
-  private static SortedMap<String, Uid> restarted(ReconcileContext context) {
-    SortedMap<String, Uid> pods = new TreeMap<>();
-    context.operatorState().journal().started().stream()
-        .filter(entry -> entry.type() instanceof DisruptionType.Restart)
-        .forEach(entry -> pods.putAll(entry.pods()));
-    return pods;
   }
 
   private static boolean areOthersReady(

@@ -173,7 +173,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   private int batch(RackStatefulSet set) {
     int requested =
         observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasCanary(set) && due.stream().noneMatch(this::refills)
+    return hasUpdatedPod(set) && due.stream().noneMatch(this::refills)
         ? Math.max(1, Math.min(requested, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
   }
@@ -187,7 +187,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /** Checks this rack only, because a change may affect a single rack. */
-  private boolean hasCanary(RackStatefulSet set) {
+  private boolean hasUpdatedPod(RackStatefulSet set) {
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))
         .anyMatch(

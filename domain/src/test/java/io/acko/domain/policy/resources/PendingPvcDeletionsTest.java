@@ -17,6 +17,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -139,5 +140,23 @@ class PendingPvcDeletionsTest {
     return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
+  }
+
+  @Test
+  void keepsThePvcsOfAPodThatStopsAfterItsRestartWasCancelled() {
+    TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
+    cluster.operatorState(cluster.operatorState().withJournal(Journal::withRecordedCancelled));
+    cluster.pod("demo-0-2").terminating();
+
+    assertThat(steps(cluster)).noneMatch(WriteStep.Delete.class::isInstance);
+  }
+
+  @Test
+  void keepsThePvcsIfAnotherPodWasReplacedSinceTheApproval() {
+    TestCluster cluster = restarting(RESTART, "demo-0-2", "local");
+    cluster.addPod("demo-0-1", 0, "5EEE");
+    cluster.pod("demo-0-2").terminating();
+
+    assertThat(steps(cluster)).noneMatch(WriteStep.Delete.class::isInstance);
   }
 }
