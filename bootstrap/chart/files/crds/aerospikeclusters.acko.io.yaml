@@ -5058,153 +5058,6 @@ spec:
                 description: "State that the operator keeps to restart and remove\
                   \ pods safely."
                 properties:
-                  cancelled:
-                    description: "Cancelled disruptions, kept until delayed writes\
-                      \ to their targets can no longer succeed."
-                    items:
-                      properties:
-                        clusterKey:
-                          description: "Cluster key that all Aerospike nodes reported\
-                            \ when the disruption was recorded."
-                          type: "string"
-                        pods:
-                          additionalProperties:
-                            type: "string"
-                          description: "UIDs of the pods to restart or remove, by\
-                            \ pod name."
-                          type: "object"
-                        reason:
-                          description: "Reason for the restart."
-                          enum:
-                          - "ConfigChanged"
-                          - "ImageChanged"
-                          - "ManualRestart"
-                          - "NodeBlocked"
-                          - "NodeGone"
-                          - "NodeLost"
-                          - "PodSpecChanged"
-                          - "WarmRestart"
-                          type: "string"
-                        recordCounts:
-                          additionalProperties:
-                            format: "int64"
-                            type: "integer"
-                          description: "Number of records before the scale-down, by\
-                            \ Aerospike namespace."
-                          type: "object"
-                        refill:
-                          description: "Present if the restarted pod is to return\
-                            \ empty."
-                          properties:
-                            awaitsMigrations:
-                              description: "Whether the pod keeps its records until\
-                                \ the other nodes have restored the replication factor."
-                              type: "boolean"
-                            namespaces:
-                              description: "Aerospike namespaces whose files and devices\
-                                \ are emptied."
-                              items:
-                                type: "string"
-                              type: "array"
-                          type: "object"
-                        replicas:
-                          description: "Number of replicas of the StatefulSet before\
-                            \ the scale-down."
-                          format: "int32"
-                          type: "integer"
-                        startTime:
-                          description: "Time at which the disruption was recorded."
-                          format: "date-time"
-                          type: "string"
-                        statefulSet:
-                          description: "Name of the StatefulSet to scale down."
-                          type: "string"
-                        type:
-                          description: "Type of the disruption."
-                          enum:
-                          - "Hibernation"
-                          - "Repair"
-                          - "Restart"
-                          - "ScaleDown"
-                          type: "string"
-                        wasReady:
-                          description: "Whether the pods were ready when the disruption\
-                            \ was recorded."
-                          type: "boolean"
-                      type: "object"
-                    type: "array"
-                  current:
-                    description: "The disruption that is awaiting confirmation or\
-                      \ in progress."
-                    properties:
-                      clusterKey:
-                        description: "Cluster key that all Aerospike nodes reported\
-                          \ when the disruption was recorded."
-                        type: "string"
-                      pods:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the pods to restart or remove, by pod\
-                          \ name."
-                        type: "object"
-                      reason:
-                        description: "Reason for the restart."
-                        enum:
-                        - "ConfigChanged"
-                        - "ImageChanged"
-                        - "ManualRestart"
-                        - "NodeBlocked"
-                        - "NodeGone"
-                        - "NodeLost"
-                        - "PodSpecChanged"
-                        - "WarmRestart"
-                        type: "string"
-                      recordCounts:
-                        additionalProperties:
-                          format: "int64"
-                          type: "integer"
-                        description: "Number of records before the scale-down, by\
-                          \ Aerospike namespace."
-                        type: "object"
-                      refill:
-                        description: "Present if the restarted pod is to return empty."
-                        properties:
-                          awaitsMigrations:
-                            description: "Whether the pod keeps its records until\
-                              \ the other nodes have restored the replication factor."
-                            type: "boolean"
-                          namespaces:
-                            description: "Aerospike namespaces whose files and devices\
-                              \ are emptied."
-                            items:
-                              type: "string"
-                            type: "array"
-                        type: "object"
-                      replicas:
-                        description: "Number of replicas of the StatefulSet before\
-                          \ the scale-down."
-                        format: "int32"
-                        type: "integer"
-                      startTime:
-                        description: "Time at which the disruption was recorded."
-                        format: "date-time"
-                        type: "string"
-                      statefulSet:
-                        description: "Name of the StatefulSet to scale down."
-                        type: "string"
-                      type:
-                        description: "Type of the disruption."
-                        enum:
-                        - "Hibernation"
-                        - "Repair"
-                        - "Restart"
-                        - "ScaleDown"
-                        type: "string"
-                      wasReady:
-                        description: "Whether the pods were ready when the disruption\
-                          \ was recorded."
-                        type: "boolean"
-                    type: "object"
                   dynamicConfig:
                     description: "The dynamic configuration change that is in progress\
                       \ or was rolled back."
@@ -5274,6 +5127,89 @@ spec:
                     description: "Names of the pods that were still outdated after\
                       \ a restart, by pod UID."
                     type: "object"
+                  journal:
+                    description: "The open disruptions, oldest first. Each stays until\
+                      \ the cluster is stable or its write is fenced."
+                    items:
+                      properties:
+                        clusterKey:
+                          description: "Cluster key that all Aerospike nodes reported\
+                            \ when the disruption was recorded."
+                          type: "string"
+                        pods:
+                          additionalProperties:
+                            type: "string"
+                          description: "UIDs of the pods to restart or remove, by\
+                            \ pod name."
+                          type: "object"
+                        reason:
+                          description: "Reason for the restart."
+                          enum:
+                          - "ConfigChanged"
+                          - "ImageChanged"
+                          - "ManualRestart"
+                          - "NodeBlocked"
+                          - "NodeGone"
+                          - "NodeLost"
+                          - "PodSpecChanged"
+                          - "WarmRestart"
+                          type: "string"
+                        recordCounts:
+                          additionalProperties:
+                            format: "int64"
+                            type: "integer"
+                          description: "Number of records before the scale-down, by\
+                            \ Aerospike namespace."
+                          type: "object"
+                        refill:
+                          description: "Present if the restarted pod is to return\
+                            \ empty."
+                          properties:
+                            awaitsMigrations:
+                              description: "Whether the pod keeps its records until\
+                                \ the other nodes have restored the replication factor."
+                              type: "boolean"
+                            namespaces:
+                              description: "Aerospike namespaces whose files and devices\
+                                \ are emptied."
+                              items:
+                                type: "string"
+                              type: "array"
+                          type: "object"
+                        replicas:
+                          description: "Number of replicas of the StatefulSet before\
+                            \ the scale-down."
+                          format: "int32"
+                          type: "integer"
+                        stage:
+                          description: "Whether it awaits confirmation, has stopped\
+                            \ its pods, or awaits a fence against delayed writes."
+                          enum:
+                          - "Cancelled"
+                          - "Recorded"
+                          - "Started"
+                          type: "string"
+                        startTime:
+                          description: "Time at which the disruption was recorded."
+                          format: "date-time"
+                          type: "string"
+                        statefulSet:
+                          description: "Name of the StatefulSet to scale down."
+                          type: "string"
+                        type:
+                          description: "Type of the disruption."
+                          enum:
+                          - "Hibernation"
+                          - "Repair"
+                          - "Restart"
+                          - "ScaleDown"
+                          type: "string"
+                        wasReady:
+                          description: "Whether the pods were ready when the disruption\
+                            \ was recorded."
+                          type: "boolean"
+                      type: "object"
+                    type: "array"
                   lastStable:
                     description: "The last observation in which all Aerospike nodes\
                       \ formed one cluster without migrations."
@@ -5318,10 +5254,6 @@ spec:
                         podUID:
                           description: "UID of the Aerospike node's pod."
                           type: "string"
-                        restarted:
-                          description: "Whether the operator restarted the pod. maxIgnorablePods\
-                            \ does not apply to such a pod."
-                          type: "boolean"
                         startTime:
                           description: "Time at which the Aerospike node was first\
                             \ found missing."
@@ -5402,77 +5334,6 @@ spec:
                         description: "Time at which the restart was recorded."
                         format: "date-time"
                         type: "string"
-                    type: "object"
-                  scaleDown:
-                    description: "The scale-down step in progress."
-                    properties:
-                      clusterKey:
-                        description: "Cluster key that all Aerospike nodes reported\
-                          \ when the disruption was recorded."
-                        type: "string"
-                      pods:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the pods to restart or remove, by pod\
-                          \ name."
-                        type: "object"
-                      reason:
-                        description: "Reason for the restart."
-                        enum:
-                        - "ConfigChanged"
-                        - "ImageChanged"
-                        - "ManualRestart"
-                        - "NodeBlocked"
-                        - "NodeGone"
-                        - "NodeLost"
-                        - "PodSpecChanged"
-                        - "WarmRestart"
-                        type: "string"
-                      recordCounts:
-                        additionalProperties:
-                          format: "int64"
-                          type: "integer"
-                        description: "Number of records before the scale-down, by\
-                          \ Aerospike namespace."
-                        type: "object"
-                      refill:
-                        description: "Present if the restarted pod is to return empty."
-                        properties:
-                          awaitsMigrations:
-                            description: "Whether the pod keeps its records until\
-                              \ the other nodes have restored the replication factor."
-                            type: "boolean"
-                          namespaces:
-                            description: "Aerospike namespaces whose files and devices\
-                              \ are emptied."
-                            items:
-                              type: "string"
-                            type: "array"
-                        type: "object"
-                      replicas:
-                        description: "Number of replicas of the StatefulSet before\
-                          \ the scale-down."
-                        format: "int32"
-                        type: "integer"
-                      startTime:
-                        description: "Time at which the disruption was recorded."
-                        format: "date-time"
-                        type: "string"
-                      statefulSet:
-                        description: "Name of the StatefulSet to scale down."
-                        type: "string"
-                      type:
-                        description: "Type of the disruption."
-                        enum:
-                        - "Hibernation"
-                        - "Repair"
-                        - "Restart"
-                        - "ScaleDown"
-                        type: "string"
-                      wasReady:
-                        description: "Whether the pods were ready when the disruption\
-                          \ was recorded."
-                        type: "boolean"
                     type: "object"
                   scaleDownRollback:
                     description: "A scale-down that was rolled back because records\

@@ -9,9 +9,10 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.lang.ref.Cleaner;
 import java.time.Instant;
-import java.util.concurrent.BlockingQueue;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 
 /**
  * Runs a reconcile on a virtual thread, and suspends it at each request. That thread and the
@@ -49,7 +50,7 @@ final class SuspendedReconcile {
 
   /** Waits until the reconcile has sent its next request or has ended. */
   State await() {
-    return take(exchange.states);
+    return exchange.states.take();
   }
 
   /**
@@ -60,18 +61,30 @@ final class SuspendedReconcile {
     exchange.responses.add(response);
   }
 
-  private static <T> T take(BlockingQueue<T> queue) {
-    try {
-      return queue.take();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new CancellationException("the simulation has ended");
+  /** A blocking queue would make a ForkJoinPool, such as JUnit's, start a thread for each wait. */
+  private static final class Mailbox<T> {
+    private final Queue<T> values = new ArrayDeque<>(1);
+    private final Semaphore available = new Semaphore(0);
+
+    void add(T value) {
+      values.add(value);
+      available.release();
+    }
+
+    T take() {
+      try {
+        available.acquire();
+        return values.remove();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw new CancellationException("the simulation has ended");
+      }
     }
   }
 
   private static final class Exchange {
-    final BlockingQueue<State> states = new LinkedBlockingQueue<>();
-    final BlockingQueue<IoResponse> responses = new LinkedBlockingQueue<>();
+    final Mailbox<State> states = new Mailbox<>();
+    final Mailbox<IoResponse> responses = new Mailbox<>();
     Instant now;
 
     Exchange(Instant now) {
@@ -80,7 +93,7 @@ final class SuspendedReconcile {
 
     IoResponse request(IoRequest request) {
       states.add(new Requesting(request));
-      return take(responses);
+      return responses.take();
     }
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * Checks that the operator disrupts a pod only while all other Aerospike nodes are available:
  * ready, joined and not migrating.
  *
- * <p>A failure after the operator's last info query is excused. A node counts only if it was
+ * <p>A failure after the operator's last info query is exempt. A node counts only if it was
  * unavailable both then and at the disruption. A pod that the operator saw without a server does
  * not count if the spec no longer has it or {@code maxIgnorablePods} excludes it.
  */
@@ -35,13 +35,17 @@ public final class AvailabilityOracle implements Oracle {
   private final OracleViolations violations;
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
   private final DelayedWriteDetector late;
+  private final ExemptionOracle exemptions;
+  private final HibernationTracker hibernation = new HibernationTracker();
   private Optional<ObservedCluster> observed = Optional.empty();
 
   public AvailabilityOracle(
       ObjectStore store,
       SimulatedAerospike aerospike,
       DelayedWriteDetector late,
+      ExemptionOracle exemptions,
       OracleViolations violations) {
+    this.exemptions = exemptions;
     this.store = store;
     this.aerospike = aerospike;
     this.late = late;
@@ -64,6 +68,7 @@ public final class AvailabilityOracle implements Oracle {
 
   @Override
   public void changed(StoreChange change) {
+    hibernation.changed(change);
     if (change.by() != StoreWriter.OPERATOR || change.kind() == StoreChange.Kind.ADDED) {
       return;
     }
@@ -94,12 +99,15 @@ public final class AvailabilityOracle implements Oracle {
     }
     String name = pod.key().toString();
     Map<String, String> still = unavailable(expected(snapshot(), name), name);
+    boolean anyUnavailable = !still.isEmpty();
     asked
         .values()
         .forEach(
             then -> still.keySet().retainAll(unavailable(expected(then, name), name).keySet()));
     if (!still.isEmpty()) {
       violations.report(this, name + " was disrupted while other nodes were unavailable: " + still);
+    } else if (anyUnavailable && !restartsInBatches() && !hibernation.isAllowed()) {
+      exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
     }
   }
 

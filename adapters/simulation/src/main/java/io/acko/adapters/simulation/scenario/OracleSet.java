@@ -94,7 +94,7 @@ final class OracleSet {
         new EventDedupOracle(engine, violations),
         new NoExceptionOracle(violations),
         new OneDisruptionOracle(store, violations),
-        new AvailabilityOracle(store, env.aerospike(), late, violations),
+        new AvailabilityOracle(store, env.aerospike(), late, exemptions, violations),
         writeBudget,
         new ApiBudgetOracle(engine, env.operator().clock(), env.kubernetes(), late, violations),
         new ConfirmationOracle(engine, store, env.operator().clock(), late, violations),
