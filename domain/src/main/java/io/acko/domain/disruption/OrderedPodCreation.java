@@ -60,6 +60,14 @@ public final class OrderedPodCreation {
                     + PendingPods.remedy(pod));
   }
 
+  /** Returns whether the StatefulSet would keep its last pod, because an earlier one is Pending. */
+  public static boolean delaysRemoval(ObservedCluster observed, RackStatefulSet set) {
+    return applies(observed)
+        && set.pods().stream()
+            .filter(name -> !name.equals(set.lastPod()))
+            .anyMatch(name -> observed.pod(name).filter(ObservedPod::awaitsNode).isPresent());
+  }
+
   /** Returns whether a later pod exists, which is scaled down only once this one is Ready. */
   public static boolean holdsUpLaterPod(ObservedCluster observed, RackStatefulSet set, String pod) {
     return applies(observed)

@@ -195,10 +195,11 @@ final class PodChecks {
 
   /**
    * A broken target can be what keeps a node's first migration from ending. Removing a pod without
-   * a server cannot help with that.
+   * a server cannot help with that, and neither can stopping one that serves another cluster.
    */
   private static boolean mayStallJoin(SafetyContext context) {
     return context.targetIsDown()
+        && context.targets().stream().noneMatch(context::isServing)
         && (context.targetsReturn()
             || context.targetPods().anyMatch(pod -> pod.server() != ServerContainerState.ABSENT));
   }

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The steps of one reconcile, in order. Disruptive steps come last, followed only by the deletion
- * of the disrupted pods' PVCs. A step is skipped if one of its dependencies did not succeed.
+ * of the disrupted pods or their PVCs. A step is skipped if one of its dependencies did not
+ * succeed.
  *
  * <p>The outcomes passed to the methods are those of the steps that ran, in order.
  *
@@ -27,7 +28,7 @@ public record ReconcilePlan(
     unfinishedWork = List.copyOf(unfinishedWork);
     boolean disrupted = false;
     for (PlannedStep one : planned) {
-      if (disrupted && !one.step().disrupts() && !deletesPvc(one.step())) {
+      if (disrupted && !one.step().disrupts() && !deletesPodOrPvc(one.step())) {
         throw new IllegalArgumentException("Disruptive steps must come last in a plan: " + planned);
       }
       disrupted = disrupted || one.step().disrupts();
@@ -106,8 +107,8 @@ public record ReconcilePlan(
     return runnable;
   }
 
-  private static boolean deletesPvc(WriteStep step) {
+  private static boolean deletesPodOrPvc(WriteStep step) {
     return step instanceof WriteStep.Delete
-        && step.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM;
+        && (step.removesPod() || step.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM);
   }
 }

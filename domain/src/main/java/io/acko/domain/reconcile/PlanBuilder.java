@@ -223,7 +223,7 @@ final class PlanBuilder {
         retries.all().stream()
             .filter(
                 retry ->
-                    retry.isThrottling(context.now())
+                    retry.backoff().isThrottled(context.now())
                         || requested.stream().anyMatch(retry::appliesTo))
             .filter(retry -> steps.stream().map(PlannedStep::step).noneMatch(retry::appliesTo))
             .toList();

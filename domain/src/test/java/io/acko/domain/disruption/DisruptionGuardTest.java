@@ -527,4 +527,13 @@ class DisruptionGuardTest {
     assertThat(text(cluster, LAST_RESTARTS))
         .contains("demo-1-0 is up to date but not ready: CrashLoopBackOff");
   }
+
+  @Test
+  void keepsAnIsolatedPodThatServesWhileTheOtherIsStillJoining() {
+    TestCluster cluster = TestCluster.stable(2);
+    cluster.pod("demo-0-0").joining();
+    cluster.pod("demo-0-1").responses().set("statistics/cluster_key", "A10E");
+
+    assertThat(against(cluster, repair("demo-0-1"))).contains(SafetyCheck.OTHER_PODS_READY);
+  }
 }

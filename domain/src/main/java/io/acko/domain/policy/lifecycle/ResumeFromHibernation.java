@@ -80,10 +80,25 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     return set.replicas() >= set.replicasIncludingHibernated();
   }
 
+  /**
+   * A pod that was no member before the hibernation can still keep the cluster from being stable.
+   */
+  private String unscheduled() {
+    return context.observed().pods().stream()
+        .filter(pod -> pod.awaitsNode() && pod.isFailing())
+        .findFirst()
+        .map(
+            pod ->
+                "; "
+                    + PendingPods.remedy(pod)
+                    + ", or continue without it by raising spec.rackConfig.maxIgnorablePods")
+        .orElse("");
+  }
+
   private PolicyResult waiting(List<String> missing) {
     String what =
         missing.isEmpty()
-            ? "All pods are ready, waiting for the cluster to become stable"
+            ? "All members are back, waiting for the cluster to become stable" + unscheduled()
             : "The cluster accepts clients only after all pods are back. Waiting for: "
                 + missing.stream().map(this::describe).collect(Collectors.joining(", "))
                 + remedy(missing);

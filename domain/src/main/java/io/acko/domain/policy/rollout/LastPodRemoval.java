@@ -1,10 +1,13 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.OrderedPodCreation;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.topology.RackStatefulSet;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Plans the removal of a StatefulSet's last pod, with the safety checks. */
@@ -12,11 +15,16 @@ final class LastPodRemoval {
   private LastPodRemoval() {}
 
   static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
-    return DisruptionPlanner.plan(
-        context,
-        request(set),
-        "Removal of " + set.lastPod(),
-        List.of(set.scaleTo(set.replicas() - 1, set.lastPod() + " is scaled down")));
+    String why = set.lastPod() + " is scaled down";
+    List<WriteStep> steps = new ArrayList<>(List.of(set.scaleTo(set.replicas() - 1, why)));
+    // The pod must stop now that it was judged, not whenever an earlier pod becomes Ready.
+    context
+        .observed()
+        .pod(set.lastPod())
+        .filter(
+            pod -> !pod.terminating() && OrderedPodCreation.delaysRemoval(context.observed(), set))
+        .ifPresent(pod -> steps.add(WriteStep.Delete.of(pod, why)));
+    return DisruptionPlanner.plan(context, request(set), "Removal of " + set.lastPod(), steps);
   }
 
   static DisruptionRequest request(RackStatefulSet set) {

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -47,7 +48,9 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
                     journal -> journal.without(journal.cancelled()::contains))));
   }
 
-  /** A repair may start by deleting the PVCs of its pod. */
+  /**
+   * A repair may start by deleting the PVCs of its pod, and an ordered scale-down delete its pod.
+   */
   private static Stream<ObjectRef> named(Disruption cancelled, ObservedCluster observed) {
     Stream<ObjectRef> pvcs =
         ClusterPvcs.of(observed).all().stream()
@@ -56,7 +59,13 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
                     cancelled.type() instanceof DisruptionType.Repair
                         && cancelled.pods().containsKey(pvc.pod()))
             .map(pvc -> pvc.object().ref());
-    return Stream.concat(pvcs, DisruptionProgress.remainingTargets(cancelled, observed).stream());
+    Stream<ObjectRef> pods =
+        cancelled.pods().keySet().stream()
+            .filter(_ -> cancelled.isScaleDown() && OrderedPodCreation.applies(observed))
+            .map(pod -> new ObjectRef(ObjectKind.POD, pod));
+    return Stream.concat(
+        Stream.concat(pvcs, pods),
+        DisruptionProgress.remainingTargets(cancelled, observed).stream());
   }
 
   private static Optional<WritePrecondition> seen(ReconcileContext context, ObjectRef ref) {

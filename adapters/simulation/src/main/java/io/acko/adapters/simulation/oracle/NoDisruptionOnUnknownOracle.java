@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
@@ -9,6 +10,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.LifecycleSettings;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +22,9 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. The only
- * exception is the pod that is replaced: if all other nodes report a cluster without it, or if it
- * is the only node, its Kubernetes node is unreachable and the user has allowed the data loss.
+ * exception is the pod that is replaced, or removed with {@code maxIgnorablePods}: if all other
+ * nodes report a cluster without it, or if it is the only node, its Kubernetes node is unreachable
+ * and the user has allowed the data loss.
  */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations violations;
@@ -31,12 +34,26 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   /** The UIDs of the pods whose Kubernetes node has been unreachable. */
   private final Set<String> lostPods = new TreeSet<>();
 
+  /** The StatefulSet with which a hibernation began. Stopping the others is the same disruption. */
+  private Optional<String> firstHibernated = Optional.empty();
+
+  private boolean hibernationRequested;
+
   public NoDisruptionOnUnknownOracle(OracleViolations violations) {
     this.violations = violations;
   }
 
   @Override
   public void changed(StoreChange change) {
+    if (change.isOf(Kinds.CLUSTER)) {
+      hibernationRequested = LifecycleSettings.in(change.after().spec()).isHibernated();
+    } else if (change.isOf(Kinds.STATEFUL_SET)
+        && change.after().replicas() != change.before().replicas()) {
+      firstHibernated =
+          firstHibernated
+              .or(() -> Optional.of(change.key().name()))
+              .filter(_ -> hibernationRequested && change.after().replicas() == 0);
+    }
     if (change.isOfDatabasePod() && change.after().pod().nodeUnreachable()) {
       lostPods.add(change.after().uid().text());
     }
@@ -54,7 +71,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     }
     if (call instanceof IoRequest.Write(var owner, WriteStep step)
         && step.disrupts()
-        && !hibernatesWithOverride(step, owner)) {
+        && !mayHibernateUnchecked(step, owner)) {
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
           new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));
       if (step instanceof WriteStep.RestartPod restart) {
@@ -64,17 +81,26 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
         if (hasLeft(restart.pod(), nodes)) {
           nodes.remove(restart.pod());
         }
+      } else if (step instanceof WriteStep.Scale scale
+          && owner.spec().rackConfig().maxIgnorablePods().of(scale.from()) > 0) {
+        String removed = scale.target().name() + "-" + scale.replicas();
+        if (hasLeft(removed, nodes)) {
+          nodes.remove(removed);
+        }
       }
       evaluate(step, nodes);
     }
   }
 
-  /** The user has asked to stop all pods, and accepts the loss of their data. */
-  private static boolean hibernatesWithOverride(WriteStep step, ClusterResource cluster) {
+  /**
+   * The user has asked to stop all pods, and accepts the loss of their data or some have stopped.
+   */
+  private boolean mayHibernateUnchecked(WriteStep step, ClusterResource cluster) {
     return step instanceof WriteStep.Scale scale
         && scale.replicas() == 0
         && cluster.lifecycle().isHibernated()
-        && cluster.annotations().containsKey(DataLossOverride.ANNOTATION);
+        && (cluster.annotations().containsKey(DataLossOverride.ANNOTATION)
+            || firstHibernated.filter(first -> !first.equals(step.target().name())).isPresent());
   }
 
   private boolean isLostWithOverride(WriteStep.RestartPod restart, ClusterResource cluster) {

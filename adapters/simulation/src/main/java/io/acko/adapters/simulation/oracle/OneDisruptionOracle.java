@@ -18,8 +18,8 @@ import java.util.TreeSet;
  * Checks that the operator disrupts a ready pod only after the previous one is ready again or
  * permanently removed. Hibernation is exempt. A batch has the requested size, up to the replication
  * factor minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a
- * repair. An unscheduled pod without a PVC counts as removed once the spec no longer has it,
- * because its StatefulSet must remove the later pods first (ADR 0076).
+ * repair. A pod without a PVC that has not started counts as removed once the spec no longer has
+ * it, because its StatefulSet must remove the later pods first (ADR 0076).
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
@@ -75,7 +75,8 @@ public final class OneDisruptionOracle implements Oracle {
             && change.before().pod().ready()
             && !change.before().terminating()
             && (pod.terminating() || change.kind() == StoreChange.Kind.DELETED);
-    if (taken) {
+    boolean isScaledDown = "".equals(disrupted.get(name));
+    if (taken && !isScaledDown) {
       repaired.remove(name);
       take(name, pod.uid().text());
     } else if (change.by() == StoreWriter.OPERATOR
@@ -133,7 +134,7 @@ public final class OneDisruptionOracle implements Oracle {
 
   private boolean isEmptySurplus(StoredObject pod) {
     String name = pod.key().name();
-    return pod.pod().node().isEmpty()
+    return (pod.pod().node().isEmpty() || (!pod.pod().running() && !pod.terminating()))
         && store.list(Kinds.PVC).stream().noneMatch(pvc -> pvc.key().name().endsWith("-" + name))
         && store.list(Kinds.CLUSTER).stream()
             .noneMatch(cluster -> new ExpectedState(store, cluster).podNames().contains(name));

@@ -8,8 +8,11 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.spec.Uid;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Tracks from the spec alone which pods the user wants refilled at their next planned restart. */
 final class RefillRequests {
@@ -19,6 +22,9 @@ final class RefillRequests {
 
   /** The pods that existed when the user requested the operation. */
   private List<Uid> pods = List.of();
+
+  /** The pods that a spec has dropped since. That ends their request, even if it is reverted. */
+  private final Set<String> dropped = new TreeSet<>();
 
   RefillRequests(ObjectStore store) {
     this.store = store;
@@ -37,6 +43,14 @@ final class RefillRequests {
               .filter(this::isInOperation)
               .map(StoredObject::uid)
               .toList();
+      dropped.clear();
+    }
+    if (!pods.isEmpty()) {
+      Collection<String> desired = new ExpectedState(store, change.after()).podNames();
+      store.list(Kinds.POD).stream()
+          .map(pod -> pod.key().name())
+          .filter(name -> !desired.contains(name))
+          .forEach(dropped::add);
     }
   }
 
@@ -48,7 +62,7 @@ final class RefillRequests {
   }
 
   boolean includes(StoredObject pod) {
-    return always || pods.contains(pod.uid());
+    return always || (pods.contains(pod.uid()) && !dropped.contains(pod.key().name()));
   }
 
   /** Returns whether the spec asks for a restart of this pod, with a refill. */

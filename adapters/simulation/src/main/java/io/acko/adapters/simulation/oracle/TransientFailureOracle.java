@@ -14,6 +14,7 @@ import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -126,7 +127,12 @@ public final class TransientFailureOracle implements Oracle {
       CircuitBreaker before = change.before().clusterStatus().breaker();
       CircuitBreaker after = change.after().clusterStatus().breaker();
       if (before.state() instanceof BreakerClosedState from && !before.equals(after)) {
-        boolean same = before.input().equals(after.input());
+        // A forced retry starts the count again.
+        boolean forced =
+            change.before().annotation(ForceRetryAnnotation.ANNOTATION).isPresent()
+                && after.state() instanceof BreakerOpenState open
+                && open.failures() == 1;
+        boolean same = before.input().equals(after.input()) && !forced;
         moved(change, same ? from.failures() : 0, after);
       }
     }

@@ -137,18 +137,7 @@ final class RevertWorkload {
                 env.kubernetes().setCapacity(pod.pod().node(), NodeCapacity.FULL);
                 size = Math.max(Math.max(2, racks + 1), size - 1);
                 apply(one -> one.size(size));
-                env.engine().after(Duration.ofMinutes(20), () -> freeIfRequested(pod.pod().node()));
               });
-    }
-  }
-
-  /** With OrderedReady, Kubernetes removes no pod behind a Pending one. The status says so. */
-  private void freeIfRequested(String node) {
-    if (env.user()
-        .cluster()
-        .filter(cluster -> cluster.clusterStatus().phaseReason().contains("with OrderedReady"))
-        .isPresent()) {
-      env.kubernetes().setCapacity(node, NodeCapacity.ONE_POD);
     }
   }
 
