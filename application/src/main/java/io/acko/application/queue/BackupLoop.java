@@ -1,10 +1,9 @@
 package io.acko.application.queue;
 
 import io.acko.application.port.runtime.ReconcileExecutor;
-import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.reconcile.InternalFailureMapper;
 import io.acko.application.usecase.ReconcileBackup;
-import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.Retry;
@@ -76,9 +75,7 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
             backOff(key, outcome, RetrySchedule.URGENT);
       };
     } catch (RuntimeException | StackOverflowError | LinkageError error) {
-      Failure bug =
-          new Failure.Unexpected(ReconcileListener.ReconcileReport.INTERNAL_ERROR + error);
-      return backOff(key, new StepOutcome.Failed(bug), RetrySchedule.SLOW);
+      return backOff(key, InternalFailureMapper.of(error.toString()), RetrySchedule.SLOW);
     }
   }
 

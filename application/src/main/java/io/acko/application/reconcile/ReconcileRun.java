@@ -122,9 +122,9 @@ public final class ReconcileRun {
       };
     } catch (RuntimeException | StackOverflowError | LinkageError error) {
       now = time.now();
-      String message = ReconcileReport.INTERNAL_ERROR + error;
-      backOff(new StepOutcome.Failed(new Failure.Unexpected(message)), RetrySchedule.SLOW);
-      return finish(Requeue.at(retries.status().dueAt()), message);
+      StepOutcome.Failed bug = InternalFailureMapper.of(error.toString());
+      backOff(bug, RetrySchedule.SLOW);
+      return finish(Requeue.at(retries.status().dueAt()), bug.failure().message());
     }
   }
 

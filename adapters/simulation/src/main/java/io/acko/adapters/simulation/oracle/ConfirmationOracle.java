@@ -132,7 +132,11 @@ public final class ConfirmationOracle implements Oracle {
   private Optional<StoredObject> leaving(StoreChange change) {
     int before = change.before().replicas();
     return change.after().replicas() < before
-        ? store.get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
+        ? store
+            .get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
+            // The pod of a deleted StatefulSet can keep the name while it terminates.
+            .filter(
+                pod -> !pod.terminating() || pod.owner().equals(Optional.of(change.after().uid())))
         : Optional.empty();
   }
 

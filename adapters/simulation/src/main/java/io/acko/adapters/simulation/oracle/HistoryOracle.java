@@ -48,7 +48,10 @@ public final class HistoryOracle implements Oracle, MeshListener {
 
   private Optional<Incident> incident = Optional.empty();
 
-  /** The last incident with evictions, until a server has to hold more than it did at its end. */
+  /**
+   * The last incident that filled the servers, until a server has to hold more than it did at its
+   * end.
+   */
   private Optional<Incident> leftFull = Optional.empty();
 
   private double shareWhenFull;
@@ -179,6 +182,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
   public void evicted(Server server) {
     incident().add(Fact.RECORDS_EVICTED);
     leftFull = leftFull.filter(_ -> share(server) <= shareWhenFull);
+    leftFull.ifPresent(cause -> cause.add(Fact.RECORDS_EVICTED));
   }
 
   /** Returns the part of all records that the server holds, from 0 to 1. */
@@ -263,7 +267,8 @@ public final class HistoryOracle implements Oracle, MeshListener {
       lostWrites = true;
     }
     used.forEach(exemptions::use);
-    if (ended.hasEvictions() && leftFull.isEmpty()) {
+    // A server evicts only at its next nsup cycle, which can follow the end of a scale-down.
+    if (servers.size() < members || (ended.hasEvictions() && leftFull.isEmpty())) {
       leftFull = Optional.of(ended);
       shareWhenFull = share(servers.getFirst());
     }

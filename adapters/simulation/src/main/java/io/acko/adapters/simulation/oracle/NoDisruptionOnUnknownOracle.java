@@ -11,6 +11,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.LifecycleSettings;
+import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,9 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
 
   private boolean hibernationRequested;
 
+  /** The UIDs of the StatefulSets that have had a pod. Scaling another one stops nothing. */
+  private final Set<String> podOwners = new TreeSet<>();
+
   public NoDisruptionOnUnknownOracle(OracleViolations violations) {
     this.violations = violations;
   }
@@ -53,6 +57,9 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
           firstHibernated
               .or(() -> Optional.of(change.key().name()))
               .filter(_ -> hibernationRequested && change.after().replicas() == 0);
+    }
+    if (change.isOfDatabasePod()) {
+      change.after().owner().map(Uid::text).ifPresent(podOwners::add);
     }
     if (change.isOfDatabasePod() && change.after().pod().nodeUnreachable()) {
       lostPods.add(change.after().uid().text());
@@ -70,7 +77,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
       answers.put(key, nodes);
     }
     if (call instanceof IoRequest.Write(var owner, WriteStep step)
-        && step.disrupts()
+        && stopsPod(step)
         && !mayHibernateUnchecked(step, owner)) {
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
           new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));
@@ -101,6 +108,12 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
         && cluster.lifecycle().isHibernated()
         && (cluster.annotations().containsKey(DataLossOverride.ANNOTATION)
             || firstHibernated.filter(first -> !first.equals(step.target().name())).isPresent());
+  }
+
+  private boolean stopsPod(WriteStep step) {
+    return step.disrupts()
+        && (!(step instanceof WriteStep.Scale scale)
+            || podOwners.contains(scale.precondition().uid().text()));
   }
 
   private boolean isLostWithOverride(WriteStep.RestartPod restart, ClusterResource cluster) {
