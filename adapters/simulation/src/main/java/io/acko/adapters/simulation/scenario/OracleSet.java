@@ -61,8 +61,8 @@ final class OracleSet {
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
-    createOracles(env).forEach(oracle -> add(env, oracle));
     exemptions = add(env, new ExemptionOracle(engine, violations));
+    createOracles(env).forEach(oracle -> add(env, oracle));
   }
 
   private <T extends Oracle> T add(SimulationEnvironment env, T oracle) {
