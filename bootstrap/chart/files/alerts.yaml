@@ -140,38 +140,30 @@ spec:
           annotations:
             summary: Migrations are stuck
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has {{ $value }} partitions left to migrate and has made no progress for 30 minutes.'
-        - alert: AerospikeDisruptionOverdue
+        - alert: AerospikeClusterFailed
           expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DisruptionOverdue"}) == 1
-          for: 0m
-          labels: {severity: warning}
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="critical",reason!~"PermanentError|ConsecutiveFailures"}) == 1
+          for: 1m
+          labels: {severity: critical}
           annotations:
-            summary: A restart or scale-down is overdue
-            description: 'A restart or scale-down of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has been waiting for 30 minutes. See the DisruptionBlocked condition for the reason.'
-        - alert: AerospikeConfigDegraded
+            summary: Records are lost or unavailable, or writes are rejected
+            description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has the problem {{ $labels.reason }}. Run acko status for the cause and the action.'
+        - alert: AerospikeClusterDegraded
           expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DynamicConfigDegraded"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: The runtime configuration differs from the spec
-            description: 'Some Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} do not run the desired configuration. See the DynamicConfigDegraded condition.'
+            summary: A cluster has a problem that needs a person
+            description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has the problem {{ $labels.reason }}. Run acko status for the cause and the action.'
         - alert: AerospikeDataAtRisk
           expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="DataAtRisk"}) == 1
+            max by (namespace, exported_namespace, name) (acko_cluster_problem{reason=~"NodesLost|RecordsUnavailable|RecordsMayBeLost"}) == 1
           for: 30m
           labels: {severity: critical}
           annotations:
             summary: Another node failure could lose data
-            description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left and the cluster is not stable again. See the DataAtRisk condition.'
-        - alert: AerospikeStopWrites
-          expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_condition{type="StopWrites"}) == 1
-          for: 1m
-          labels: {severity: critical}
-          annotations:
-            summary: A namespace rejects writes
-            description: 'A namespace of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} rejects writes. See the StopWrites condition for the cause and the fix.'
+            description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left, and the cluster is not stable again or may have lost records. See the DataAtRisk condition.'
         - alert: AerospikeBackupTooOld
           # The deadline follows from the schedule, so the rule fits hourly and weekly backups.
           expr: |-

@@ -16,11 +16,11 @@ spec:
   scope: "Namespaced"
   versions:
   - additionalPrinterColumns:
-    - jsonPath: ".spec.size"
-      name: "RackSize"
-      type: "integer"
     - jsonPath: ".status.health"
-      name: "Health"
+      name: "Ready"
+      type: "string"
+    - jsonPath: ".status.state"
+      name: "Status"
       type: "string"
     - jsonPath: ".status.phase"
       name: "Phase"
@@ -28,11 +28,13 @@ spec:
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
+    - jsonPath: ".spec.size"
+      name: "RackSize"
+      priority: 1
+      type: "integer"
     - jsonPath: ".status.conditions[?(@.type=='Available')].status"
       name: "Available"
-      type: "string"
-    - jsonPath: ".status.progress.summary"
-      name: "Progress"
+      priority: 1
       type: "string"
     - jsonPath: ".spec.image"
       name: "Image"
@@ -42,14 +44,13 @@ spec:
       name: "ObservedGen"
       priority: 1
       type: "integer"
-    - jsonPath: ".status.phaseReason"
-      name: "PhaseReason"
-      priority: 1
-      type: "string"
     - jsonPath: ".status.aerospikeClusterSize"
       name: "AS-Size"
       priority: 1
       type: "integer"
+    - jsonPath: ".status.message"
+      name: "Message"
+      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
@@ -4923,11 +4924,6 @@ spec:
                 \ has(v.aerospike) && v.aerospike.path != '' && !v.aerospike.path.startsWith('/'))"
           status:
             properties:
-              acceptedSpec:
-                description: "The last valid spec, which protects the pods while the\
-                  \ spec is not applied. Absent while it equals appliedSpec."
-                type: "object"
-                x-kubernetes-preserve-unknown-fields: true
               aerospikeClusterSize:
                 description: "Cluster size reported by the Aerospike nodes. Absent\
                   \ if they disagree or do not respond."
@@ -5054,312 +5050,6 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
-              disruption:
-                description: "State that the operator keeps to restart and remove\
-                  \ pods safely."
-                properties:
-                  dynamicConfig:
-                    description: "The dynamic configuration change that is in progress\
-                      \ or was rolled back."
-                    properties:
-                      attempts:
-                        description: "Number of times the commands were sent in this\
-                          \ stage."
-                        format: "int32"
-                        type: "integer"
-                      configHash:
-                        description: "Hash that identifies the desired configuration."
-                        type: "string"
-                      desiredHashes:
-                        additionalProperties:
-                          type: "string"
-                        description: "Desired configuration hash, by pod name."
-                        type: "object"
-                      pods:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the affected pods, by pod name."
-                        type: "object"
-                      previousValues:
-                        additionalProperties:
-                          type: "string"
-                        description: "Values before the change, by pod name and set-config\
-                          \ command."
-                        type: "object"
-                      rejected:
-                        additionalProperties:
-                          type: "string"
-                        description: "Changes that an Aerospike node did not apply\
-                          \ after retries, by pod name."
-                        type: "object"
-                      stage:
-                        description: "Stage of the change: Applying, Restoring or\
-                          \ Restored."
-                        type: "string"
-                      startTime:
-                        description: "Time at which the change started."
-                        format: "date-time"
-                        type: "string"
-                    type: "object"
-                  hibernation:
-                    description: "State of the cluster before hibernation, kept until\
-                      \ it has resumed."
-                    properties:
-                      pods:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the pods that were ready, by pod name."
-                        type: "object"
-                      replicas:
-                        additionalProperties:
-                          format: "int64"
-                          type: "integer"
-                        description: "Number of replicas, by StatefulSet name."
-                        type: "object"
-                      startTime:
-                        description: "Time at which hibernation started."
-                        format: "date-time"
-                        type: "string"
-                    type: "object"
-                  ineffectiveRestarts:
-                    additionalProperties:
-                      type: "string"
-                    description: "Names of the pods that were still outdated after\
-                      \ a restart, by pod UID."
-                    type: "object"
-                  journal:
-                    description: "The open disruptions, oldest first. Each stays until\
-                      \ the cluster is stable or its write is fenced."
-                    items:
-                      properties:
-                        clusterKey:
-                          description: "Cluster key that all Aerospike nodes reported\
-                            \ when the disruption was recorded."
-                          type: "string"
-                        pods:
-                          additionalProperties:
-                            type: "string"
-                          description: "UIDs of the pods to restart or remove, by\
-                            \ pod name."
-                          type: "object"
-                        reason:
-                          description: "Reason for the restart."
-                          enum:
-                          - "ConfigChanged"
-                          - "ImageChanged"
-                          - "ManualRestart"
-                          - "NodeBlocked"
-                          - "NodeGone"
-                          - "NodeLost"
-                          - "PodSpecChanged"
-                          - "WarmRestart"
-                          type: "string"
-                        recordCounts:
-                          additionalProperties:
-                            format: "int64"
-                            type: "integer"
-                          description: "Number of records before the scale-down, by\
-                            \ Aerospike namespace."
-                          type: "object"
-                        refill:
-                          description: "Present if the restarted pod is to return\
-                            \ empty."
-                          properties:
-                            awaitsMigrations:
-                              description: "Whether the pod keeps its records until\
-                                \ the other nodes have restored the replication factor."
-                              type: "boolean"
-                            namespaces:
-                              description: "Aerospike namespaces whose files and devices\
-                                \ are emptied."
-                              items:
-                                type: "string"
-                              type: "array"
-                          type: "object"
-                        replicas:
-                          description: "Number of replicas of the StatefulSet before\
-                            \ the scale-down."
-                          format: "int32"
-                          type: "integer"
-                        stage:
-                          description: "Whether it awaits confirmation, has stopped\
-                            \ its pods, or awaits a fence against delayed writes."
-                          enum:
-                          - "Cancelled"
-                          - "Recorded"
-                          - "Started"
-                          type: "string"
-                        startTime:
-                          description: "Time at which the disruption was recorded."
-                          format: "date-time"
-                          type: "string"
-                        statefulSet:
-                          description: "Name of the StatefulSet to scale down."
-                          type: "string"
-                        type:
-                          description: "Type of the disruption."
-                          enum:
-                          - "Hibernation"
-                          - "Repair"
-                          - "Restart"
-                          - "ScaleDown"
-                          type: "string"
-                        wasReady:
-                          description: "Whether the pods were ready when the disruption\
-                            \ was recorded."
-                          type: "boolean"
-                      type: "object"
-                    type: "array"
-                  lastStable:
-                    description: "The last observation in which all Aerospike nodes\
-                      \ formed one cluster without migrations."
-                    properties:
-                      clusterKey:
-                        description: "Cluster key that all Aerospike nodes reported.\
-                          \ It changes whenever the membership changes."
-                        type: "string"
-                      containers:
-                        additionalProperties:
-                          type: "string"
-                        description: "IDs of the server containers, by pod name."
-                        type: "object"
-                      pods:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the pods, by pod name."
-                        type: "object"
-                      pvcs:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the PVCs, by PVC name."
-                        type: "object"
-                      replicas:
-                        additionalProperties:
-                          format: "int32"
-                          type: "integer"
-                        description: "Effective replication factors, by Aerospike\
-                          \ namespace."
-                        type: "object"
-                      startTime:
-                        description: "Time at which this stable state was first observed."
-                        format: "date-time"
-                        type: "string"
-                    type: "object"
-                  lostNodes:
-                    additionalProperties:
-                      properties:
-                        clusterKey:
-                          description: "Cluster key before the Aerospike node left."
-                          type: "string"
-                        podUID:
-                          description: "UID of the Aerospike node's pod."
-                          type: "string"
-                        startTime:
-                          description: "Time at which the Aerospike node was first\
-                            \ found missing."
-                          format: "date-time"
-                          type: "string"
-                      type: "object"
-                    description: "Aerospike nodes that have left the cluster since\
-                      \ lastStable, by pod name."
-                    type: "object"
-                  outOfBlocks:
-                    additionalProperties:
-                      items:
-                        type: "string"
-                      type: "array"
-                    description: "UIDs of the pods that have run out of free blocks\
-                      \ and may lack writes, by namespace."
-                    type: "object"
-                  possibleDataLoss:
-                    description: "The most recent possible loss of records, kept for\
-                      \ 24 hours."
-                    properties:
-                      namespaces:
-                        description: "The affected Aerospike namespaces."
-                        items:
-                          type: "string"
-                        type: "array"
-                      pods:
-                        description: "The pods that lost their storage."
-                        items:
-                          type: "string"
-                        type: "array"
-                      time:
-                        description: "Time at which the loss was first observed."
-                        format: "date-time"
-                        type: "string"
-                    type: "object"
-                  refill:
-                    description: "The refill that is in progress or ended last."
-                    properties:
-                      cause:
-                        description: "Why the refill was abandoned. Deleted records\
-                          \ may then have returned."
-                        type: "string"
-                      peers:
-                        additionalProperties:
-                          type: "string"
-                        description: "UIDs of the pods that hold the other replicas,\
-                          \ by pod name."
-                        type: "object"
-                      phase:
-                        description: "Pending, Authorized, Refilling, Completed or\
-                          \ Abandoned."
-                        type: "string"
-                      plan:
-                        description: "What is emptied, and when."
-                        properties:
-                          awaitsMigrations:
-                            description: "Whether the pod keeps its records until\
-                              \ the other nodes have restored the replication factor."
-                            type: "boolean"
-                          namespaces:
-                            description: "Aerospike namespaces whose files and devices\
-                              \ are emptied."
-                            items:
-                              type: "string"
-                            type: "array"
-                        type: "object"
-                      pod:
-                        description: "Name of the pod."
-                        type: "string"
-                      previousUid:
-                        description: "UID of the pod that was deleted."
-                        type: "string"
-                      replacementUid:
-                        description: "UID of the one pod that may empty its storage."
-                        type: "string"
-                      startTime:
-                        description: "Time at which the restart was recorded."
-                        format: "date-time"
-                        type: "string"
-                    type: "object"
-                  scaleDownRollback:
-                    description: "A scale-down that was rolled back because records\
-                      \ were missing."
-                    properties:
-                      generation:
-                        description: "The metadata.generation that requested the scale-down."
-                        format: "int64"
-                        type: "integer"
-                      missingRecords:
-                        description: "Description of the missing records."
-                        type: "string"
-                      replicas:
-                        description: "Number of replicas to restore."
-                        format: "int32"
-                        type: "integer"
-                      statefulSet:
-                        description: "Name of the StatefulSet that is scaled up again."
-                        type: "string"
-                    type: "object"
-                  sizeIncreaseTime:
-                    description: "Time at which spec.size was last raised. A scale-down\
-                      \ soon after it is delayed."
-                    format: "date-time"
-                    type: "string"
-                type: "object"
               endpoints:
                 description: "Accepted for compatibility with ACKO; this operator\
                   \ does not set it. See pods.accessEndpoints."
@@ -5373,6 +5063,372 @@ spec:
               health:
                 description: "Ready and desired pods, for example 3/3."
                 type: "string"
+              internal:
+                description: "Internal bookkeeping of the operator. Its fields can\
+                  \ change in any version; do not read or edit them."
+                properties:
+                  acceptedSpec:
+                    description: "The last valid spec, which protects the pods while\
+                      \ the spec is not applied. Absent while it equals appliedSpec."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
+                  bootstrapEnded:
+                    description: "Whether spec.bootstrap has ended. Absent without\
+                      \ that field."
+                    type: "boolean"
+                  disruption:
+                    description: "State that the operator keeps to restart and remove\
+                      \ pods safely."
+                    properties:
+                      dynamicConfig:
+                        description: "The dynamic configuration change that is in\
+                          \ progress or was rolled back."
+                        properties:
+                          attempts:
+                            description: "Number of times the commands were sent in\
+                              \ this stage."
+                            format: "int32"
+                            type: "integer"
+                          configHash:
+                            description: "Hash that identifies the desired configuration."
+                            type: "string"
+                          desiredHashes:
+                            additionalProperties:
+                              type: "string"
+                            description: "Desired configuration hash, by pod name."
+                            type: "object"
+                          pods:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the affected pods, by pod name."
+                            type: "object"
+                          previousValues:
+                            additionalProperties:
+                              type: "string"
+                            description: "Values before the change, by pod name and\
+                              \ set-config command."
+                            type: "object"
+                          rejected:
+                            additionalProperties:
+                              type: "string"
+                            description: "Changes that an Aerospike node did not apply\
+                              \ after retries, by pod name."
+                            type: "object"
+                          stage:
+                            description: "Stage of the change: Applying, Restoring\
+                              \ or Restored."
+                            type: "string"
+                          startTime:
+                            description: "Time at which the change started."
+                            format: "date-time"
+                            type: "string"
+                        type: "object"
+                      hibernation:
+                        description: "State of the cluster before hibernation, kept\
+                          \ until it has resumed."
+                        properties:
+                          pods:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the pods that were ready, by pod\
+                              \ name."
+                            type: "object"
+                          replicas:
+                            additionalProperties:
+                              format: "int64"
+                              type: "integer"
+                            description: "Number of replicas, by StatefulSet name."
+                            type: "object"
+                          startTime:
+                            description: "Time at which hibernation started."
+                            format: "date-time"
+                            type: "string"
+                        type: "object"
+                      ineffectiveRestarts:
+                        additionalProperties:
+                          type: "string"
+                        description: "Names of the pods that were still outdated after\
+                          \ a restart, by pod UID."
+                        type: "object"
+                      journal:
+                        description: "The open disruptions, oldest first. Each stays\
+                          \ until the cluster is stable or its write is fenced."
+                        items:
+                          properties:
+                            clusterKey:
+                              description: "Cluster key that all Aerospike nodes reported\
+                                \ when the disruption was recorded."
+                              type: "string"
+                            pods:
+                              additionalProperties:
+                                type: "string"
+                              description: "UIDs of the pods to restart or remove,\
+                                \ by pod name."
+                              type: "object"
+                            reason:
+                              description: "Reason for the restart."
+                              enum:
+                              - "ConfigChanged"
+                              - "ImageChanged"
+                              - "ManualRestart"
+                              - "NodeBlocked"
+                              - "NodeGone"
+                              - "NodeLost"
+                              - "PodSpecChanged"
+                              - "WarmRestart"
+                              type: "string"
+                            recordCounts:
+                              additionalProperties:
+                                format: "int64"
+                                type: "integer"
+                              description: "Number of records before the scale-down,\
+                                \ by Aerospike namespace."
+                              type: "object"
+                            refill:
+                              description: "Present if the restarted pod is to return\
+                                \ empty."
+                              properties:
+                                awaitsMigrations:
+                                  description: "Whether the pod keeps its records\
+                                    \ until the other nodes have restored the replication\
+                                    \ factor."
+                                  type: "boolean"
+                                namespaces:
+                                  description: "Aerospike namespaces whose files and\
+                                    \ devices are emptied."
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                              type: "object"
+                            replicas:
+                              description: "Number of replicas of the StatefulSet\
+                                \ before the scale-down."
+                              format: "int32"
+                              type: "integer"
+                            stage:
+                              description: "Whether it awaits confirmation, has stopped\
+                                \ its pods, or awaits a fence against delayed writes."
+                              enum:
+                              - "Cancelled"
+                              - "Recorded"
+                              - "Started"
+                              type: "string"
+                            startTime:
+                              description: "Time at which the disruption was recorded."
+                              format: "date-time"
+                              type: "string"
+                            statefulSet:
+                              description: "Name of the StatefulSet to scale down."
+                              type: "string"
+                            type:
+                              description: "Type of the disruption."
+                              enum:
+                              - "Hibernation"
+                              - "Repair"
+                              - "Restart"
+                              - "ScaleDown"
+                              type: "string"
+                            wasReady:
+                              description: "Whether the pods were ready when the disruption\
+                                \ was recorded."
+                              type: "boolean"
+                          type: "object"
+                        type: "array"
+                      lastStable:
+                        description: "The last observation in which all Aerospike\
+                          \ nodes formed one cluster without migrations."
+                        properties:
+                          clusterKey:
+                            description: "Cluster key that all Aerospike nodes reported.\
+                              \ It changes whenever the membership changes."
+                            type: "string"
+                          containers:
+                            additionalProperties:
+                              type: "string"
+                            description: "IDs of the server containers, by pod name."
+                            type: "object"
+                          pods:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the pods, by pod name."
+                            type: "object"
+                          pvcs:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the PVCs, by PVC name."
+                            type: "object"
+                          replicas:
+                            additionalProperties:
+                              format: "int32"
+                              type: "integer"
+                            description: "Effective replication factors, by Aerospike\
+                              \ namespace."
+                            type: "object"
+                          startTime:
+                            description: "Time at which this stable state was first\
+                              \ observed."
+                            format: "date-time"
+                            type: "string"
+                        type: "object"
+                      lostNodes:
+                        additionalProperties:
+                          properties:
+                            clusterKey:
+                              description: "Cluster key before the Aerospike node\
+                                \ left."
+                              type: "string"
+                            podUID:
+                              description: "UID of the Aerospike node's pod."
+                              type: "string"
+                            startTime:
+                              description: "Time at which the Aerospike node was first\
+                                \ found missing."
+                              format: "date-time"
+                              type: "string"
+                          type: "object"
+                        description: "Aerospike nodes that have left the cluster since\
+                          \ lastStable, by pod name."
+                        type: "object"
+                      outOfBlocks:
+                        additionalProperties:
+                          items:
+                            type: "string"
+                          type: "array"
+                        description: "UIDs of the pods that have run out of free blocks\
+                          \ and may lack writes, by namespace."
+                        type: "object"
+                      possibleDataLoss:
+                        description: "The most recent possible loss of records, kept\
+                          \ for 24 hours."
+                        properties:
+                          namespaces:
+                            description: "The affected Aerospike namespaces."
+                            items:
+                              type: "string"
+                            type: "array"
+                          onlyRecentWrites:
+                            description: "Whether the storage was kept, so that only\
+                              \ unflushed writes are affected."
+                            type: "boolean"
+                          pods:
+                            description: "The pods that lost their storage."
+                            items:
+                              type: "string"
+                            type: "array"
+                          time:
+                            description: "Time at which the loss was first observed."
+                            format: "date-time"
+                            type: "string"
+                        type: "object"
+                      refill:
+                        description: "The refill that is in progress or ended last."
+                        properties:
+                          cause:
+                            description: "Why the refill was abandoned. Deleted records\
+                              \ may then have returned."
+                            type: "string"
+                          peers:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the pods that hold the other replicas,\
+                              \ by pod name."
+                            type: "object"
+                          phase:
+                            description: "Pending, Authorized, Refilling, Completed\
+                              \ or Abandoned."
+                            type: "string"
+                          plan:
+                            description: "What is emptied, and when."
+                            properties:
+                              awaitsMigrations:
+                                description: "Whether the pod keeps its records until\
+                                  \ the other nodes have restored the replication\
+                                  \ factor."
+                                type: "boolean"
+                              namespaces:
+                                description: "Aerospike namespaces whose files and\
+                                  \ devices are emptied."
+                                items:
+                                  type: "string"
+                                type: "array"
+                            type: "object"
+                          pod:
+                            description: "Name of the pod."
+                            type: "string"
+                          previousUid:
+                            description: "UID of the pod that was deleted."
+                            type: "string"
+                          replacementUid:
+                            description: "UID of the one pod that may empty its storage."
+                            type: "string"
+                          startTime:
+                            description: "Time at which the restart was recorded."
+                            format: "date-time"
+                            type: "string"
+                        type: "object"
+                      scaleDownRollback:
+                        description: "A scale-down that was rolled back because records\
+                          \ were missing."
+                        properties:
+                          generation:
+                            description: "The metadata.generation that requested the\
+                              \ scale-down."
+                            format: "int64"
+                            type: "integer"
+                          missingRecords:
+                            description: "Description of the missing records."
+                            type: "string"
+                          replicas:
+                            description: "Number of replicas to restore."
+                            format: "int32"
+                            type: "integer"
+                          statefulSet:
+                            description: "Name of the StatefulSet that is scaled up\
+                              \ again."
+                            type: "string"
+                        type: "object"
+                      sizeIncreaseTime:
+                        description: "Time at which spec.size was last raised. A scale-down\
+                          \ soon after it is delayed."
+                        format: "date-time"
+                        type: "string"
+                    type: "object"
+                  hasMonitoringObjects:
+                    description: "Whether a ServiceMonitor or PrometheusRule may exist."
+                    type: "boolean"
+                  members:
+                    additionalProperties:
+                      properties:
+                        outageCount:
+                          description: "Number of outages with less than 10 minutes\
+                            \ between them."
+                          format: "int32"
+                          type: "integer"
+                        podUID:
+                          description: "UID of the pod that joined."
+                          type: "string"
+                        returnTime:
+                          description: "Time since which the node has been back after\
+                            \ its last outage."
+                          format: "date-time"
+                          type: "string"
+                        state:
+                          description: "Joined, MemberUnreachable, MemberLeft or MemberSplit."
+                          type: "string"
+                      type: "object"
+                    description: "Aerospike nodes that have joined the cluster, by\
+                      \ pod name. A pod that the operator restarts is absent until\
+                      \ it has joined again."
+                    type: "object"
+                  readinessChangeTime:
+                    description: "Time at which the cluster last became ready or unready."
+                    format: "date-time"
+                    type: "string"
+                  restartStartTime:
+                    description: "Start of the rolling restart that is in progress."
+                    format: "date-time"
+                    type: "string"
+                type: "object"
               lastBackup:
                 description: "The newest completed backup. Absent if the cluster has\
                   \ none."
@@ -5402,30 +5458,10 @@ spec:
                 description: "Time of the last reconcile that changed the status."
                 format: "date-time"
                 type: "string"
-              members:
-                additionalProperties:
-                  properties:
-                    outageCount:
-                      description: "Number of outages with less than 10 minutes between\
-                        \ them."
-                      format: "int32"
-                      type: "integer"
-                    podUID:
-                      description: "UID of the pod that joined."
-                      type: "string"
-                    returnTime:
-                      description: "Time since which the node has been back after\
-                        \ its last outage."
-                      format: "date-time"
-                      type: "string"
-                    state:
-                      description: "Joined, MemberUnreachable, MemberLeft or MemberSplit."
-                      type: "string"
-                  type: "object"
-                description: "Aerospike nodes that have joined the cluster, by pod\
-                  \ name. A pod that the operator restarts is absent until it has\
-                  \ joined again."
-                type: "object"
+              message:
+                description: "The most severe problem and what to do, or else what\
+                  \ the operator is doing."
+                type: "string"
               migrationStatus:
                 description: "Progress of partition migrations."
                 properties:
@@ -5458,6 +5494,17 @@ spec:
                     limitPercent:
                       description: "Used percentage at which writes stop."
                       format: "int32"
+                      type: "integer"
+                    migratingPartitions:
+                      description: "Partitions that the nodes have left to send or\
+                        \ receive."
+                      format: "int64"
+                      type: "integer"
+                    records:
+                      description: "Records in the cluster, without replicas. Updated\
+                        \ with other fields, or when it changes by 10% and at least\
+                        \ 1000."
+                      format: "int64"
                       type: "integer"
                     stopWrites:
                       description: "Why the namespace rejects writes. Absent while\
@@ -5652,6 +5699,9 @@ spec:
                       description: "Whether the acko.io/aerospike-ready readiness\
                         \ gate is satisfied."
                       type: "boolean"
+                    serverVersion:
+                      description: "Version that the server reports."
+                      type: "string"
                     servicePort:
                       description: "Port that clients connect to."
                       format: "int32"
@@ -5663,6 +5713,29 @@ spec:
                   type: "object"
                 description: "Status of each pod, by pod name."
                 type: "object"
+              problems:
+                description: "All problems and waits, most severe first."
+                items:
+                  properties:
+                    action:
+                      description: "What to do about it."
+                      type: "string"
+                    message:
+                      description: "What was observed."
+                      type: "string"
+                    reason:
+                      description: "Machine-readable reason, which acko explain describes."
+                      type: "string"
+                    severity:
+                      description: "critical or warning if the problem needs a person;\
+                        \ otherwise info."
+                      type: "string"
+                    subject:
+                      description: "The pod, namespace or object. Absent for the whole\
+                        \ cluster."
+                      type: "string"
+                  type: "object"
+                type: "array"
               progress:
                 description: "Progress of a restart, a scaling or a migration. Absent\
                   \ while the cluster is idle."
@@ -5747,6 +5820,9 @@ spec:
                 description: "Number of ready pods."
                 format: "int32"
                 type: "integer"
+              state:
+                description: "Healthy, Updating, Degraded, Failed, Paused or Hibernated."
+                type: "string"
               templateSnapshot:
                 description: "Snapshot of the template that the cluster uses."
                 properties:

@@ -335,6 +335,10 @@ spec:
                 format: "int32"
                 minimum: 0.0
                 type: "integer"
+              awaitsFormerJob:
+                description: "Whether the next attempt waits for the Job or the pod\
+                  \ of the last one to go."
+                type: "boolean"
               backup:
                 description: "The backup that was written, or that is restored."
                 properties:

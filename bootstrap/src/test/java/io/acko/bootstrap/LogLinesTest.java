@@ -24,16 +24,19 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRu
 import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings.LogFormat;
 import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ResourceVersion;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -143,6 +146,37 @@ class LogLinesTest {
   void escapesLineBreaks() throws Exception {
     line(spec());
     assertThat(written.toString(StandardCharsets.UTF_8).lines()).hasSize(1);
+  }
+
+  @Test
+  void logsAProblemOnlyWhenItStartsAndEnds() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    cluster.pod("demo-0-1").server(ServerContainerState.ENDED);
+    log(cluster);
+    log(cluster);
+    cluster.pod("demo-0-1").server(ServerContainerState.READY);
+    log(cluster);
+
+    assertThat(written.toString(StandardCharsets.UTF_8).lines())
+        .filteredOn(line -> line.contains("MemberLeft"))
+        .satisfiesExactly(
+            start -> assertThat(start).contains("\"warn\"", "demo-0-1"),
+            end -> assertThat(end).contains("has ended"));
+  }
+
+  private void log(TestCluster cluster) {
+    ReconcileDecision decision = cluster.later(Duration.ofMinutes(1)).reconcile();
+    listener.onReconciled(
+        new ReconcileReport(
+            Clusters.KEY,
+            Optional.of(decision),
+            List.of(),
+            Optional.of(cluster.lastResult()),
+            Optional.of(new StepOutcome.Done(ResourceVersion.ZERO)),
+            "",
+            Duration.ZERO,
+            List.of()));
   }
 
   private static JsonObject spec() {

@@ -70,7 +70,8 @@ public final class BackupFixtures {
         Optional.of(cluster),
         Optional.of(start),
         Optional.of(start.plusSeconds(60)).filter(_ -> done),
-        backup);
+        backup,
+        false);
   }
 
   private static JsonObject named(String name) {

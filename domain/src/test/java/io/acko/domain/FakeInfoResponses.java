@@ -56,6 +56,8 @@ public final class FakeInfoResponses {
     set(at + "dead_partitions", "0");
     set(at + "unavailable_partitions", "0");
     set(at + "migrate_fresh_partitions", "0");
+    set(at + "migrate_tx_partitions_remaining", "0");
+    set(at + "migrate_rx_partitions_remaining", "0");
     set(at + "clock_skew_stop_writes", "false");
     set(at + "stop_writes", "false");
     set(at + "data_total_bytes", "1000000");

@@ -11,6 +11,7 @@ public final class Nodes {
       "ns_cluster_size=3;effective_replication_factor=2;objects=40;master_objects=20;"
           + "dead_partitions=0;unavailable_partitions=0;clock_skew_stop_writes=false;"
           + "stop_writes=false;data_total_bytes=536870912;data_used_bytes=4096;data_used_pct=1;"
+          + "migrate_tx_partitions_remaining=0;migrate_rx_partitions_remaining=0;"
           + "data_avail_pct=87;migrate_fresh_partitions=0;replication-factor=2;"
           + "stop-writes-sys-memory-pct=90;storage-engine.stop-writes-avail-pct=5;"
           + "storage-engine.stop-writes-used-pct=70";

@@ -128,6 +128,11 @@ class EditClusterTest {
     }
 
     @Override
+    public Optional<String> zone(String node) {
+      return Optional.empty();
+    }
+
+    @Override
     public Reading<Map<String, String>> podNodes(ClusterKey key) {
       return new Reading.Known<>(Map.of());
     }

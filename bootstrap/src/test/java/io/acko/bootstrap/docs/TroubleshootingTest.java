@@ -3,14 +3,13 @@ package io.acko.bootstrap.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -25,8 +24,6 @@ class TroubleshootingTest {
   /** Reasons are CamelCase words; a message has spaces. */
   private static final Pattern REASON = Pattern.compile("\"([A-Z][a-z]+(?:[A-Z][a-zA-Z]*)?)\"");
 
-  private static final Pattern AWAITED = Pattern.compile("WaitReason\\(\\s*\"([A-Z]\\w+)\"");
-
   private static SortedSet<String> words(String text, Pattern pattern) {
     return pattern
         .matcher(text)
@@ -40,24 +37,11 @@ class TroubleshootingTest {
     SortedSet<String> termsInCode = new TreeSet<>();
     Stream.of(ConditionType.values()).map(ConditionType::text).forEach(termsInCode::add);
     Stream.of(FailureReason.values()).map(FailureReason::text).forEach(termsInCode::add);
-    Stream.of(SafetyCheck.values()).map(SafetyCheck::reason).forEach(termsInCode::add);
-    termsInCode.add("EditionUnsupported");
+    Stream.of(Reason.values()).map(Reason::text).forEach(termsInCode::add);
     Stream.of(BreakerOpenCause.values()).map(BreakerOpenCause::text).forEach(termsInCode::add);
     Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(termsInCode::add);
-    for (String file :
-        List.of(
-            "ConditionCalculator",
-            "NetworkConditions",
-            "MonitoringCondition",
-            "BlockedDisruption")) {
-      termsInCode.addAll(
-          words(Files.readString(CORE.resolve("reconcile/report/" + file + ".java")), REASON));
-    }
-    try (Stream<Path> files = Files.walk(CORE)) {
-      for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
-        termsInCode.addAll(words(Files.readString(file), AWAITED));
-      }
-    }
+    termsInCode.addAll(
+        words(Files.readString(CORE.resolve("reconcile/report/ConditionCalculator.java")), REASON));
     return termsInCode;
   }
 

@@ -54,7 +54,7 @@ class MonitoringEndToEndTest {
       rig.applyText(sample());
       awaitSettled(rig);
 
-      assertThat(rig.condition(NAME, "MonitoringActive")).isEqualTo("False/CRDNotInstalled");
+      assertThat(rig.condition(NAME, "Degraded")).isEqualTo("True/CRDNotInstalled");
       assertThat(rig.condition(NAME, "Ready")).startsWith("True");
       assertThat(rig.status(NAME, "failedReconcileCount")).isIn("", "0");
       assertThat(service(rig)).isTrue();
@@ -67,7 +67,10 @@ class MonitoringEndToEndTest {
         rig.awaitStatus(
             NAME,
             "objects for Prometheus",
-            _ -> rig.condition(NAME, "MonitoringActive").equals("True/ResourcesCreated"));
+            _ ->
+                rig.condition(NAME, "Degraded").isEmpty()
+                    && object(rig, "ServiceMonitor", NAME + "-monitor") != null
+                    && object(rig, "PrometheusRule", NAME + "-alerts") != null);
         assertThat(object(rig, "ServiceMonitor", NAME + "-monitor").getMetadata().getLabels())
             .containsEntry("team", "db");
         assertThat(object(rig, "PrometheusRule", NAME + "-alerts")).isNotNull();

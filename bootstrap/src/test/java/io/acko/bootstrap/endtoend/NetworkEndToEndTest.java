@@ -160,14 +160,12 @@ class NetworkEndToEndTest {
               "access-address MY_POD_IP",
               "alternate-access-address MY_ALTERNATE_ACCESS_ADDRESS",
               "alternate-access-port MY_ALTERNATE_ACCESS_PORT");
-      assertThat(rig.condition(NAME, "AddressesResolved")).isEqualTo("True/Resolved");
+      assertThat(rig.condition(NAME, "Degraded")).isEmpty();
       IdleAssertions.assertNoWrites(rig);
 
       reach(rig, yaml(2, "disablePDB: false"));
       rig.awaitStatus(
-          NAME,
-          "removal of the alternate address",
-          r -> r.condition(NAME, "AddressesResolved").isEmpty());
+          NAME, "removal of the alternate address", r -> !file(r).contains("access-address"));
       assertThat(file(rig)).doesNotContain("access-address");
     }
   }
@@ -225,10 +223,8 @@ class NetworkEndToEndTest {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       rig.applyText(yaml(1, "aerospikeNetworkPolicy: {accessType: configuredIP}"));
       rig.awaitStatus(
-          NAME,
-          "a wait reason",
-          r -> r.condition(NAME, "AddressesResolved").equals("False/AddressUnknown"));
-      assertThat(rig.message(NAME, "AddressesResolved"))
+          NAME, "a wait reason", r -> r.status(NAME, "problems").contains("AddressUnknown"));
+      assertThat(rig.status(NAME, "problems"))
           .contains("net-0-0 waits to start", "acko.io/access-address");
       assertThat(pods(rig).getFirst().getStatus().getContainerStatuses())
           .noneMatch(one -> Boolean.TRUE.equals(one.getStarted()));
@@ -267,9 +263,7 @@ class NetworkEndToEndTest {
               "podService: {serviceType: LoadBalancer}\n"
                   + "  aerospikeNetworkPolicy: {accessType: hostExternal}"));
       rig.awaitStatus(
-          NAME,
-          "a wait reason",
-          r -> r.condition(NAME, "AddressesResolved").equals("False/AddressUnknown"));
+          NAME, "a wait reason", r -> r.status(NAME, "problems").contains("AddressUnknown"));
       assignAddress(rig, Objects.requireNonNull(service(rig, "net-0-0-pod")), "198.51.100.9");
 
       rig.awaitPhase(NAME, "Completed");
@@ -290,7 +284,7 @@ class NetworkEndToEndTest {
       reach(rig, yaml(2, "networkPolicyConfig: {enabled: true}"));
       NetworkPolicy policy = Objects.requireNonNull(policy(rig));
       assertThat(policy.getSpec().getIngress()).hasSize(2);
-      assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEqualTo("True/Applied");
+      assertThat(rig.condition(NAME, "Degraded")).isEmpty();
       isRestoredWhenEdited(rig, policy);
       IdleAssertions.assertNoWrites(rig);
 
@@ -298,7 +292,7 @@ class NetworkEndToEndTest {
       rig.awaitStatus(
           NAME,
           "a report of the missing CRD",
-          r -> r.condition(NAME, "NetworkPolicyApplied").equals("False/CRDNotInstalled"));
+          r -> r.condition(NAME, "Degraded").equals("True/CRDNotInstalled"));
       rig.awaitPhase(NAME, "Completed");
       assertThat(policy(rig)).as("the old policy is kept meanwhile").isNotNull();
       IdleAssertions.assertNoWrites(rig);
@@ -310,7 +304,7 @@ class NetworkEndToEndTest {
         rig.awaitStatus(
             NAME,
             "a Cilium policy",
-            r -> r.condition(NAME, "NetworkPolicyApplied").equals("True/Applied"));
+            r -> r.condition(NAME, "Degraded").isEmpty() && ciliumPolicy(r).isPresent());
         await("deletion of the other policy")
             .atMost(OperatorFixture.TIMEOUT)
             .until(() -> policy(rig) == null);
@@ -320,7 +314,7 @@ class NetworkEndToEndTest {
         reach(rig, yaml(2, "disablePDB: false"));
         await("gone").atMost(OperatorFixture.TIMEOUT).until(() -> ciliumPolicy(rig).isEmpty());
         assertThat(policy(rig)).isNull();
-        assertThat(rig.condition(NAME, "NetworkPolicyApplied")).isEmpty();
+        assertThat(rig.condition(NAME, "Degraded")).isEmpty();
         IdleAssertions.assertNoWrites(rig);
       } finally {
         rig.client.resource(cilium).delete();

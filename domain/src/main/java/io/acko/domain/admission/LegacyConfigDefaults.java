@@ -38,7 +38,7 @@ final class LegacyConfigDefaults {
    */
   private static boolean runsUnnamed(JsonObject stored) {
     return stored
-        .at("status", "acceptedSpec")
+        .at("status", "internal", "acceptedSpec")
         .or(() -> stored.at("status", "appliedSpec"))
         .filter(spec -> at(JsonObject.of("spec", spec), CLUSTER_NAME).isEmpty())
         .isPresent();

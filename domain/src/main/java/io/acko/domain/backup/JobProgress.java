@@ -64,7 +64,8 @@ record JobProgress(
         status.clusterUid(),
         status.startTime(),
         Optional.of(observed.statusTime()).filter(_ -> state == State.SUCCEEDED),
-        status.backup());
+        status.backup(),
+        reason.equals(BackupReason.WAITING_FOR_JOB.text()));
   }
 
   /** Returns the kstatus conditions. Each keeps its transition time while its status stays. */

@@ -14,7 +14,6 @@ import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
-import io.acko.domain.status.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -88,7 +87,13 @@ record SchedulePolicy(
 
   /** A running backup has no manifest yet, so it would be taken for a failed attempt. */
   private JobProgress start(ObservedCluster cluster, JobTask task, JsonObject notes) {
-    if (cluster.resource().status().operatorState().possibleDataLoss().isPresent()) {
+    if (cluster
+        .resource()
+        .status()
+        .operatorState()
+        .possibleDataLoss()
+        .filter(loss -> !loss.onlyRecentWrites())
+        .isPresent()) {
       return job.waitingForCluster("it may have lost records that only the older backups have");
     }
     BackupSpec backup = schedule.spec().backup();
@@ -295,16 +300,14 @@ record SchedulePolicy(
   private static String describe(BackupResource.Backup backup) {
     return "AerospikeBackup %s is %s%s"
         .formatted(
-            backup.metadata().name(),
-            backup.status().phase().text(),
-            backup.status().ready().map(ready -> ": " + ready.message()).orElse(""));
+            backup.metadata().name(), backup.status().phase().text(), backup.status().detail());
   }
 
   /** A pod on a lost Kubernetes node can block its own backup for ever, but not the next ones. */
   private Optional<BackupResource.Backup> unfinished() {
-    Optional<String> blocked = Optional.of(BackupReason.WAITING_FOR_JOB.text());
+
     return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING)
-        .filter(backup -> !backup.status().ready().map(Condition::reason).equals(blocked))
+        .filter(backup -> !backup.status().awaitsFormerJob())
         .findFirst();
   }
 

@@ -98,4 +98,20 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
               CircuitBreakerTransition.to(fresh, new CircuitBreakerEvent.Reset(cause, openCount)));
     };
   }
+
+  /** Returns why the breaker is open, also during a trial; empty while it is closed. */
+  public Optional<BreakerOpenState> opening() {
+    return switch (state) {
+      case BreakerOpenState open -> Optional.of(open);
+      case BreakerHalfOpenState(BreakerOpenState open) -> Optional.of(open);
+      case BreakerClosedState _ -> Optional.empty();
+    };
+  }
+
+  /** Returns the message of the last failure; empty after a success. */
+  public String message() {
+    return state instanceof BreakerClosedState closed
+        ? closed.message()
+        : opening().orElseThrow().message();
+  }
 }

@@ -6,7 +6,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -33,12 +33,7 @@ public final class BackupChecks {
    * goes first, or a series of backups could delay it for ever.
    */
   public static Optional<String> reasonToDelayJob(ClusterResource cluster) {
-    boolean waiting =
-        cluster
-            .status()
-            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(blocked -> blocked.reason().equals(SafetyCheck.NO_BACKUP_RUNNING.reason()))
-            .isPresent();
+    boolean waiting = cluster.status().problem(Reason.BACKUP_IN_PROGRESS).isPresent();
     return waiting || cluster.status().operatorState().journal().current().isPresent()
         ? Optional.of("the operator is about to restart or remove a pod")
         : Optional.empty();

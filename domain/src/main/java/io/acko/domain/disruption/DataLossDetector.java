@@ -2,6 +2,8 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -74,12 +76,26 @@ final class DataLossDetector {
         .disruption()
         .lastStable()
         .flatMap(stable -> detect(context, stable, updated))
-        .or(stored::possibleDataLoss)
-        .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
         .filter(
             loss ->
-                !updated.lostNodes().isEmpty()
-                    || !loss.namespaces().stream().allMatch(context.dataLossOverride()::covers));
+                stored
+                    .possibleDataLoss()
+                    .filter(known -> includes(known, loss) && !isAccepted(context, known))
+                    .isEmpty())
+        .or(stored::possibleDataLoss)
+        .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
+        .filter(loss -> !updated.lostNodes().isEmpty() || !isAccepted(context, loss));
+  }
+
+  private static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
+    return loss.namespaces().stream().allMatch(context.dataLossOverride()::covers);
+  }
+
+  /** A loss of recent writes must not replace the report of a larger one. */
+  private static boolean includes(PossibleDataLoss known, PossibleDataLoss found) {
+    return found.onlyRecentWrites()
+        && (!known.onlyRecentWrites()
+            || (known.time().equals(found.time()) && known.pods().containsAll(found.pods())));
   }
 
   private static Optional<PossibleDataLoss> detect(
@@ -119,9 +135,35 @@ final class DataLossDetector {
             .filter(
                 known -> stable.since().isBefore(known) || !stable.since().isBefore(context.now()))
             .orElse(context.now());
-    return namespaces.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new PossibleDataLoss(namespaces, List.copyOf(pods), time));
+    Optional<PossibleDataLoss> records =
+        Optional.of(new PossibleDataLoss(namespaces, List.copyOf(pods), time, false))
+            .filter(_ -> !namespaces.isEmpty());
+    // An accepted loss, such as that of a cache, must not hide one in the other namespace.
+    return namespaces.stream().allMatch(namespace -> context.dataLossOverride().covers(namespace))
+        ? unflushedWrites(context, stable, stopped, time).or(() -> records)
+        : records;
+  }
+
+  /** A server acknowledges a write before it flushes it, and flushes on SIGTERM (server 8.1.2). */
+  private static Optional<PossibleDataLoss> unflushedWrites(
+      SafetyContext context, StableClusterSnapshot stable, List<String> stopped, Instant time) {
+    List<String> killed =
+        stopped.stream()
+            .flatMap(name -> context.pod(name).stream())
+            .filter(pod -> pod.uid().equals(stable.pods().get(pod.name())))
+            .filter(pod -> !pod.terminating() || pod.server() == ServerContainerState.UNKNOWN)
+            .map(ObservedPod::name)
+            .toList();
+    boolean allStopped = stopped.size() == stable.pods().size();
+    List<String> namespaces =
+        stable.storage().replicas().entrySet().stream()
+            .filter(
+                replicas -> killed.size() >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
+            .map(Map.Entry::getKey)
+            .filter(namespace -> !context.dataLossOverride().covers(namespace))
+            .toList();
+    return Optional.of(new PossibleDataLoss(namespaces, killed, time, true))
+        .filter(_ -> !namespaces.isEmpty());
   }
 
   /** A server may have stopped under the applied spec and started under the desired one. */

@@ -5,8 +5,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -39,8 +37,15 @@ public record DataLossOverride(
     String id = changeId(resource.generation(), spec);
     // A repair or a revert leaves the applied spec as it is, and ends when the cluster is Ready.
     if (resource.status().appliedSpec().equals(Optional.of(spec))) {
-      Optional<Condition> ready = resource.status().condition(ConditionType.READY);
-      id = JsonDigest.of(id + ready.map(one -> " " + one.lastTransitionTime()).orElse(""));
+      id =
+          JsonDigest.of(
+              id
+                  + resource
+                      .status()
+                      .milestones()
+                      .readinessChange()
+                      .map(time -> " " + time)
+                      .orElse(""));
     }
     return new DataLossOverride(
         resource.key(),

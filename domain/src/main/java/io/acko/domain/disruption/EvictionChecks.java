@@ -17,8 +17,6 @@ import java.util.stream.IntStream;
 
 /** Judges the evictions of a node drain by the checks of the operator's own restarts (ADR 0027). */
 public final class EvictionChecks {
-  /** The reason of the condition that reports a refusal. */
-  public static final String REASON = "EvictionWouldLoseData";
 
   private static final String REFUSAL =
       "The PDB refuses node drains. Allow one eviction with the command below, or all of them by listing"

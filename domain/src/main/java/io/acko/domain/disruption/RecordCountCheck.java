@@ -65,7 +65,7 @@ public final class RecordCountCheck {
         || context
             .operatorState()
             .possibleDataLoss()
-            .filter(loss -> loss.namespaces().contains(name))
+            .filter(loss -> !loss.onlyRecentWrites() && loss.namespaces().contains(name))
             .isPresent()
         || NamespaceHealthChecks.values(
                 context, name, one -> new Reading.Known<>(one.partitions().fresh().is(0L)))

@@ -5,8 +5,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,6 +18,11 @@ public record BootstrapState(Stage stage, String reason, String message) {
 
   /** Cluster annotation that ends the bootstrap. Its value is the UID, so a copy has no effect. */
   public static final String SKIP = "acko.io/skip-bootstrap";
+
+  private static final BootstrapState EXISTING =
+      ended(
+          "ExistingCluster",
+          "spec.bootstrap has no effect, because the cluster is not new. To restore a backup into it, create an AerospikeRestore");
 
   /** Whether the cluster still waits for its data. */
   public enum Stage {
@@ -39,9 +42,8 @@ public record BootstrapState(Stage stage, String reason, String message) {
 
   private static BootstrapState of(ObservedCluster observed, BootstrapSettings settings) {
     ClusterResource cluster = observed.resource();
-    Optional<Condition> stored = cluster.status().trueCondition(ConditionType.BOOTSTRAPPED);
-    if (stored.isPresent()) {
-      return ended(stored.get().reason(), stored.get().message());
+    if (cluster.status().milestones().bootstrapEnded().orElse(false)) {
+      return EXISTING;
     }
     Optional<BackupResource.Restore> restore = restore(observed);
     if (restore.filter(one -> one.status().phase() == BackupPhase.COMPLETED).isPresent()) {
@@ -52,9 +54,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
     }
     if (StatusBackup.hasBootstrapEnded(observed)
         || (restore.isEmpty() && ranWithoutBootstrap(cluster.status()))) {
-      return ended(
-          "ExistingCluster",
-          "spec.bootstrap has no effect, because the cluster is not new. To restore a backup into it, create an AerospikeRestore");
+      return EXISTING;
     }
     return unfinished(observed, restore, settings);
   }
@@ -63,8 +63,9 @@ public record BootstrapState(Stage stage, String reason, String message) {
   public static boolean isUnfinished(ClusterResource cluster) {
     return cluster
         .status()
-        .condition(ConditionType.BOOTSTRAPPED)
-        .map(condition -> condition.status() != Condition.Status.TRUE)
+        .milestones()
+        .bootstrapEnded()
+        .map(ended -> !ended)
         .orElseGet(
             () -> cluster.spec().bootstrap().isPresent() && !ranWithoutBootstrap(cluster.status()));
   }
@@ -89,8 +90,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
   }
 
   private static boolean ranWithoutBootstrap(ClusterStatus status) {
-    return status.appliedSpec().isPresent()
-        && status.condition(ConditionType.BOOTSTRAPPED).isEmpty();
+    return status.appliedSpec().isPresent() && status.milestones().bootstrapEnded().isEmpty();
   }
 
   private static BootstrapState completed(BackupStatus restore, BootstrapSettings settings) {
@@ -128,8 +128,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
         restore
             .filter(one -> one.status().observedGeneration() == one.metadata().generation())
             .map(BackupResource.Restore::status);
-    String detail =
-        status.flatMap(BackupStatus::ready).map(ready -> ": " + ready.message()).orElse("");
+    String detail = status.map(BackupStatus::detail).orElse("");
     if (status.filter(one -> one.phase() == BackupPhase.FAILED).isPresent()) {
       return new BootstrapState(
           Stage.FAILED,

@@ -82,7 +82,11 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         new ObservedPartitions(
             count("unavailable_partitions"),
             count("dead_partitions"),
-            count("migrate_fresh_partitions")),
+            count("migrate_fresh_partitions"),
+            count("migrate_tx_partitions_remaining")
+                .flatMap(
+                    sent ->
+                        count("migrate_rx_partitions_remaining").map(received -> sent + received))),
         hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive),
         isPositive("expired_objects"));
   }

@@ -1,6 +1,8 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,31 +53,43 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
     return !pod.ready() || pod.terminating();
   }
 
-  /** Names the node and what the user can do. */
-  public String describe(String namespace) {
+  /** Returns the problem, which names the node and what the user can do. */
+  public Problem problem(ObservedCluster observed) {
+    String volumes =
+        pvcs.isEmpty() ? "" : ", and no other node can access PVC " + String.join(", ", pvcs);
+    return new Problem(
+            Reason.KUBERNETES_NODE_DOWN, pod.name(), pod.name() + ": " + node.text() + volumes)
+        .withAction(action(observed));
+  }
+
+  /** Returns whether as many pods have an outage as a namespace had replicas. */
+  private static boolean affectsAllReplicas(ObservedCluster observed) {
+    return observed.resource().status().operatorState().disruption().lastStable().stream()
+        .flatMap(stable -> stable.storage().replicas().values().stream())
+        .anyMatch(replicas -> replicas <= of(observed).size());
+  }
+
+  private String action(ObservedCluster observed) {
+    String namespace = observed.resource().key().namespace();
     if (!pvcs.isEmpty()) {
-      return ("%s, and no other node can access PVC %s; restore the node or, once the other"
-              + " Aerospike nodes hold all its records, run: kubectl delete -n %s pvc/%s pod/%s")
-          .formatted(
-              node.text(),
-              String.join(", ", pvcs),
-              namespace,
-              String.join(" pvc/", pvcs),
-              pod.name());
+      String when =
+          affectsAllReplicas(observed)
+              ? "only to give up the records on it"
+              : "once the other Aerospike nodes hold all its records";
+      return "restore the node or, %s, run: kubectl delete -n %s pvc/%s pod/%s"
+          .formatted(when, namespace, String.join(" pvc/", pvcs), pod.name());
     }
     String force = "kubectl delete -n " + namespace + " pod " + pod.name() + " --force";
-    return node.text()
-        + "; "
-        + switch (node.state()) {
-          case READY, NOT_READY -> "repair the node, or drain it to move the pod";
-          case UNREACHABLE ->
-              node.outOfService()
-                  ? "if Kubernetes does not remove the pod, run: " + force
-                  : "restore the node, or shut it down and then run: kubectl taint node %s %s=nodeshutdown:NoExecute"
-                      .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE);
-          case DELETED ->
-              "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one";
-        };
+    return switch (node.state()) {
+      case READY, NOT_READY -> "repair the node, or drain it to move the pod";
+      case UNREACHABLE ->
+          node.outOfService()
+              ? "if Kubernetes does not remove the pod, run: " + force
+              : "restore the node; only if it is lost for good, shut it down and run: kubectl taint node %s %s=nodeshutdown:NoExecute"
+                  .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE);
+      case DELETED ->
+          "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one";
+    };
   }
 
   private static Optional<KubernetesNodeHealth> unhealthy(ObservedCluster observed, String node) {

@@ -10,6 +10,7 @@ import io.acko.domain.failure.Reading;
  * @param dead always 0 on Community Edition
  * @param fresh partitions with no replica at the last rebalance: all when a cluster first forms.
  *     Later, more than 0 means data loss, and 0 proves nothing.
+ * @param migrating the partitions left to send or receive
  */
 public record ObservedPartitions(
-    Reading<Long> unavailable, Reading<Long> dead, Reading<Long> fresh) {}
+    Reading<Long> unavailable, Reading<Long> dead, Reading<Long> fresh, Reading<Long> migrating) {}

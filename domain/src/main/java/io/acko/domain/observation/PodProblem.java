@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +13,11 @@ import java.util.regex.Pattern;
  * Why a pod or one of its containers does not run. The value stays the same through the kubelet's
  * cycle of attempts and back-offs, so that reporting it causes no repeated writes or events.
  *
+ * @param cause the reason in the status, which can be more precise than that for the breaker
  * @param container empty if the problem concerns the whole pod
  * @param text one line that names the state, the container and the cause
  */
-public record PodProblem(FailureReason reason, String container, String text) {
+public record PodProblem(FailureReason reason, Reason cause, String container, String text) {
 
   /** The first line of the termination message if the server has never started in this pod. */
   public static final String NEVER_STARTED = "The server has never started in this pod.";
@@ -45,7 +47,7 @@ public record PodProblem(FailureReason reason, String container, String text) {
           ObjectNames.WAIT_VOLUMES_CONTAINER);
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");
   private static final Pattern LOG_PREFIX =
-      Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO) \\([\\w-]+\\): )");
+      Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO|DEBUG|DETAIL) \\([\\w-]+\\): )");
 
   /** Startup errors that depend on the data, the volumes or the Kubernetes node. */
   private static final Pattern ENVIRONMENT =
@@ -56,6 +58,14 @@ public record PodProblem(FailureReason reason, String container, String text) {
               + "|allocate|out of memory|file descriptors|too many open files"
               + "|best-practices|can't connect to"
               + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
+
+  /** The exit code after SIGKILL. */
+  private static final int KILLED = 137;
+
+  /** Creates a problem whose reason, one that concerns a pod, is also shown in the status. */
+  public PodProblem(FailureReason reason, String container, String text) {
+    this(reason, Reason.of(reason.text()).orElseThrow(), container, text);
+  }
 
   /** A problem of the whole pod, such as {@code Unschedulable} or {@code Evicted}. */
   public static PodProblem ofPod(String reason, String message) {
@@ -107,6 +117,22 @@ public record PodProblem(FailureReason reason, String container, String text) {
     if (reason.equals("StartError") || reason.equals("ContainerCannotRun")) {
       return new PodProblem(startFailure(message), container, line(reason, where, message));
     }
+    // After a reboot, containerd reports Unknown with exit code 255.
+    if (reason.equals("Unknown") || reason.equals("ContainerStatusUnknown")) {
+      return new PodProblem(
+          FailureReason.CONTAINER_CRASHED,
+          Reason.NODE_RESTARTED,
+          container,
+          "its Kubernetes node or the container runtime has restarted");
+    }
+    // A killed process logs no cause.
+    if (exitCode == KILLED) {
+      return new PodProblem(
+          FailureReason.CONTAINER_CRASHED,
+          Reason.CONTAINER_KILLED,
+          container,
+          line("Killed", where, ""));
+    }
     // The output of a user's container may contain secrets.
     String cause = QUOTED.contains(container) ? cause(message) : "";
     boolean rejected =
@@ -126,7 +152,9 @@ public record PodProblem(FailureReason reason, String container, String text) {
         : FailureReason.POD_NOT_STARTED;
   }
 
-  /** Returns the CRITICAL line and the warning before it, or else the last line of text. */
+  /**
+   * Returns the CRITICAL line and the warning before it, or else a last line that is not routine.
+   */
   private static String cause(String message) {
     List<String> lines =
         message
@@ -148,7 +176,9 @@ public record PodProblem(FailureReason reason, String container, String text) {
           .findFirst()
           .orElse("the server aborted; see kubectl logs --previous");
     }
-    return lines.isEmpty() ? "" : lines.getLast();
+    return lines.isEmpty() || lines.getLast().matches("(INFO|DEBUG|DETAIL) .*")
+        ? ""
+        : lines.getLast();
   }
 
   private static String line(String reason, String where, String message) {

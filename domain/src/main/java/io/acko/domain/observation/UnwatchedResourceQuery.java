@@ -6,7 +6,6 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.ConditionType;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -126,8 +125,7 @@ public record UnwatchedResourceQuery(
                 resource.appliedSpec().stream().map(ClusterSpec::monitoring))
             .toList();
     TreeSet<ObjectRef> refs = new TreeSet<>();
-    // The condition stays until the objects are deleted, and is the only record that they exist.
-    if (resource.status().condition(ConditionType.MONITORING_ACTIVE).isPresent()) {
+    if (resource.status().milestones().hasMonitoringObjects()) {
       refs.add(resource.names().serviceMonitor());
       refs.add(resource.names().prometheusRule());
     }

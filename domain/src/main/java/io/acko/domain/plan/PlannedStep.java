@@ -19,7 +19,7 @@ public record PlannedStep(WriteStep step, Role role, List<WriteStep> dependencie
     REQUIRED,
     /** Protects the running cluster, so it is retried even during a backoff. */
     PROTECTIVE,
-    /** Writes a monitoring object. A failure affects only the condition MonitoringActive. */
+    /** Writes a monitoring object. A failure affects only the condition Degraded. */
     MONITORING
   }
 

@@ -6,9 +6,11 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Refill;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of planning a reconcile, before its steps run.
@@ -62,8 +64,13 @@ public record ReconcileDecision(
 
   /** The report stays for a day, and a stale cache shows pods that were replaced long ago. */
   private boolean reportsNewDataLoss() {
-    return stateAlways.possibleDataLoss().isPresent()
-        && observed.resource().status().operatorState().possibleDataLoss().isEmpty();
+    Optional<PossibleDataLoss> stored =
+        observed.resource().status().operatorState().possibleDataLoss();
+    return stateAlways
+        .possibleDataLoss()
+        .filter(
+            loss -> stored.isEmpty() || stored.get().onlyRecentWrites() != loss.onlyRecentWrites())
+        .isPresent();
   }
 
   /**

@@ -1,13 +1,27 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Something that a reconcile waits for. A wait is not a failure.
  *
- * @param reason the CamelCase condition reason
- * @param message the human-readable description
+ * @param problem what the status reports
  * @param recheck the delay before the next reconcile; empty if a watch event ends the wait
  */
-public record WaitReason(String reason, String message, Optional<Duration> recheck) {}
+public record WaitReason(Problem problem, Optional<Duration> recheck) {
+  /** Creates a wait that concerns the whole cluster. */
+  public WaitReason(Reason reason, String message, Optional<Duration> recheck) {
+    this(new Problem(reason, message), recheck);
+  }
+
+  public Reason reason() {
+    return problem.reason();
+  }
+
+  public String message() {
+    return problem.message();
+  }
+}

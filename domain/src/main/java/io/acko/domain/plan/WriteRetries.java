@@ -2,6 +2,7 @@ package io.acko.domain.plan;
 
 import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -75,7 +76,7 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
   }
 
   /** Returns why a protective write is throttled or has no effect, if there is one. */
-  public Optional<WaitReason> protectionProblem() {
+  public Optional<Problem> protectionProblem() {
     return firstProblem(
         all.stream()
             .filter(WriteRetry::isProtective)
@@ -84,19 +85,19 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
   }
 
   /** Returns why an object of the database cannot be written, if there is one. */
-  public Optional<WaitReason> problem() {
+  public Optional<Problem> problem() {
     return firstProblem(all.stream().filter(retry -> !retry.isMonitoring()));
   }
 
   /** Returns why a monitoring object cannot be written, if there is one. */
-  public Optional<WaitReason> monitoringProblem() {
+  public Optional<Problem> monitoringProblem() {
     return firstProblem(all.stream().filter(WriteRetry::isMonitoring));
   }
 
   /** Sorts, so that the status does not change with the order of the retries. */
-  private static Optional<WaitReason> firstProblem(Stream<WriteRetry> retries) {
+  private static Optional<Problem> firstProblem(Stream<WriteRetry> retries) {
     return retries
         .flatMap(retry -> retry.problem().stream())
-        .min(Comparator.comparing(WaitReason::message));
+        .min(Comparator.comparing(Problem::subject));
   }
 }

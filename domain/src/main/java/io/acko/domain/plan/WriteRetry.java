@@ -1,6 +1,8 @@
 package io.acko.domain.plan;
 
 import io.acko.domain.failure.Failure;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -116,24 +118,28 @@ public record WriteRetry(
   }
 
   /** Returns why the write is retried, unless it is too early to call that a problem. */
-  Optional<WaitReason> problem() {
+  Optional<Problem> problem() {
     String target = last.planned().step().target().toString();
     return switch (last.outcome()) {
       case StepOutcome.Failed(Failure failure) ->
-          reason(failure.reason().text(), target + " cannot be written: " + failure.message());
+          Optional.of(
+              new Problem(
+                  Reason.RECONCILE_ERROR,
+                  target,
+                  target + " cannot be written: " + failure.message()));
       case StepOutcome _ when backoff.attempts() < REPORTED_ATTEMPTS -> Optional.empty();
       case StepOutcome.Conflict(String message) ->
-          reason("WriteConflict", target + " cannot be written: " + message);
+          Optional.of(
+              new Problem(
+                  Reason.WRITE_CONFLICT, target, target + " cannot be written: " + message));
       case StepOutcome.Done _, StepOutcome.Unchanged _, StepOutcome.Deferred _ ->
-          reason(
-              "WriteIneffective",
-              target
-                  + " differs from the desired state after it was written. A mutating webhook or"
-                  + " another controller may be changing it");
+          Optional.of(
+              new Problem(
+                  Reason.WRITE_INEFFECTIVE,
+                  target,
+                  target
+                      + " differs from the desired state after it was written. A mutating webhook or"
+                      + " another controller may be changing it"));
     };
-  }
-
-  private static Optional<WaitReason> reason(String reason, String message) {
-    return Optional.of(new WaitReason(reason, message, Optional.empty()));
   }
 }

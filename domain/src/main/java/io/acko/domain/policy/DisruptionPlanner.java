@@ -11,6 +11,8 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,13 +66,13 @@ public final class DisruptionPlanner {
               Duration remaining) ->
           new PolicyResult.Wait(
               new WaitReason(
-                  "ConfirmingStability",
+                  Reason.CONFIRMING_STABILITY,
                   description
                       + " passed the safety checks and starts if they still pass after a short wait",
                   Optional.of(remaining)),
               Optional.of(recorded));
       case DisruptionCheckResult.Denied(List<FailedSafetyCheck> blockers) ->
-          blocked(description, blockers);
+          blocked(request, description, blockers);
     };
   }
 
@@ -102,7 +104,8 @@ public final class DisruptionPlanner {
         Optional.of(context.operatorState()));
   }
 
-  private static PolicyResult blocked(String description, List<FailedSafetyCheck> blockers) {
+  private static PolicyResult blocked(
+      DisruptionRequest request, String description, List<FailedSafetyCheck> blockers) {
     SafetyCheck first = blockers.getFirst().check();
     String text =
         blockers.stream()
@@ -117,8 +120,10 @@ public final class DisruptionPlanner {
             : Optional.empty();
     return new PolicyResult.Wait(
         new WaitReason(
-            first.reason(),
-            description + " is waiting: " + text + (more > 0 ? "; and " + more + " more" : ""),
+            new Problem(
+                first.reason(),
+                String.join(", ", request.pods()),
+                description + " is waiting: " + text + (more > 0 ? "; and " + more + " more" : "")),
             recheck));
   }
 }

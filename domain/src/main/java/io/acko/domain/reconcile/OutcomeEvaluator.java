@@ -26,20 +26,19 @@ import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
-import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.report.EventFactory;
+import io.acko.domain.reconcile.report.RolloutEvents;
 import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -78,15 +77,14 @@ final class OutcomeEvaluator {
     }
     StatusInput result = result(decision, outcomes, transition, retries, now);
     ClusterStatus status = statusCalculator.calculate(result);
-    events.addAll(EventFactory.of(resource, status));
-    events.addAll(EventFactory.deletedRecords(decision.observed(), status));
     // The start of a rolling restart precedes the event for its first pod.
-    events.sort(
-        Comparator.comparing(event -> !event.reason().equals(EventFactory.RESTART_STARTED)));
+    RolloutEvents.started(result, status).ifPresent(events::addFirst);
+    events.addAll(EventFactory.of(resource, status));
+    events.addAll(RolloutEvents.deletedRecords(decision.observed(), status));
     Requeue requeue =
         RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
             .or(retries.nextAttempt(now))
-            .or(new Requeue(StatusCalculator.overdueAt(status).filter(now::isBefore)));
+            .or(new Requeue(StatusCalculator.nextChange(result, status)));
     Duration debounce = StatusCalculator.debounce(resource.status(), status, result);
     boolean postpone = !status.equals(resource.status()) && debounce.isPositive();
     return new ReconcileResult(
@@ -154,8 +152,7 @@ final class OutcomeEvaluator {
         withDeferredSteps(decision.mode(), counted),
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
-        protectionFailure(decision, outcomes)
-            .or(() -> retries.protectionProblem().map(WaitReason::message)),
+        protectionFailure(decision, outcomes),
         transition.next(),
         stateToPersist(decision, outcomes),
         decision.warnings(),
@@ -181,7 +178,7 @@ final class OutcomeEvaluator {
    * Returns why a protective write failed while the spec is not applied. The circuit breaker
    * reports the failures of a reconcile that applies it, except during a backoff.
    */
-  private static Optional<String> protectionFailure(
+  private static Optional<Problem> protectionFailure(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
     boolean failed =
         decision.plan().attempts(outcomes).stream()
@@ -190,13 +187,12 @@ final class OutcomeEvaluator {
                     one.planned().role() == PlannedStep.Role.PROTECTIVE
                         && !one.planned().isOptional()
                         && !one.outcome().succeeded());
-    Optional<String> reported =
+    Optional<Problem> reported =
         decision
             .observed()
             .resource()
             .status()
-            .trueCondition(ConditionType.PROTECTION_DEGRADED)
-            .map(Condition::message)
+            .problem(Reason.PROTECTION_DEGRADED)
             .filter(
                 _ ->
                     failed
@@ -204,7 +200,9 @@ final class OutcomeEvaluator {
     boolean backingOff = backoffEnd(decision.breaker(), decision.at()).isPresent();
     return decision.mode() instanceof ReconcileMode.Active && !(failed && backingOff)
         ? reported
-        : StepOutcomes.describeFailure(decision, outcomes).or(() -> reported);
+        : StepOutcomes.describeFailure(decision, outcomes)
+            .map(text -> new Problem(Reason.PROTECTION_DEGRADED, text))
+            .or(() -> reported);
   }
 
   /**
@@ -240,7 +238,9 @@ final class OutcomeEvaluator {
         outcomes.stream()
             .filter(StepOutcome.Deferred.class::isInstance)
             .map(StepOutcome.Deferred.class::cast)
-            .map(one -> new WaitReason("Deferred", one.message(), Optional.of(one.retryDelay())));
+            .map(
+                one ->
+                    new WaitReason(Reason.DEFERRED, one.message(), Optional.of(one.retryDelay())));
     return mode instanceof ReconcileMode.Active(List<WaitReason> waits)
         ? new ReconcileMode.Active(Stream.concat(waits.stream(), deferred).toList())
         : mode;
@@ -271,7 +271,7 @@ final class OutcomeEvaluator {
                     && decision.plan().succeeded(outcomes)
                     && decision.plan().postponed().stream().allMatch(WriteRetry::isMonitoring))
                 || (breaker.state() instanceof BreakerHalfOpenState
-                    && waits.stream().noneMatch(wait -> wait.reason().equals(Preflight.RUNNING)));
+                    && waits.stream().noneMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING));
         yield succeeded && !StepOutcomes.hasConflict(counted)
             ? breaker.succeeded()
             : unchanged(breaker);

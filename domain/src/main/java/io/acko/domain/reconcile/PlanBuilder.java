@@ -81,7 +81,7 @@ final class PlanBuilder {
     evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(), false));
   }
 
-  /** Adds steps whose failure affects only the condition {@code MonitoringActive}. */
+  /** Adds steps whose failure affects only the condition {@code Degraded}. */
   void addMonitoring(ReconcilePolicy policy) {
     evaluate(policy, new Placement(PlannedStep.Role.MONITORING, List.of(), false));
   }

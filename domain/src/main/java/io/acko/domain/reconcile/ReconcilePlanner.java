@@ -214,8 +214,7 @@ public final class ReconcilePlanner {
   private static CircuitBreakerDecision withTrialAfterRecovery(
       CircuitBreakerDecision permit, ObservedCluster observed) {
     CircuitBreaker breaker = permit.transition().next();
-    return breaker.state() instanceof BreakerOpenState open
-            && PodFailures.hasRecovered(observed, open.message())
+    return breaker.state() instanceof BreakerOpenState open && PodFailures.hasRecovered(observed)
         ? open.trial(breaker)
         : permit;
   }

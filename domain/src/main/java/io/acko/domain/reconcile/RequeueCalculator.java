@@ -21,7 +21,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
@@ -202,7 +201,7 @@ final class RequeueCalculator {
     return decision.plan().steps().isEmpty()
         && disruption.lostNodes().isEmpty()
         && disruption.journal().cancelled().isEmpty()
-        && status.trueCondition(ConditionType.MIGRATION_COMPLETE).isPresent()
+        && status.migration().filter(migration -> !migration.inProgress()).isPresent()
         && status.aerospikeClusterSize().equals(Optional.of(status.pods().size()))
         && status.size() == status.pods().size();
   }

@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param completionTime when the phase became {@code Completed}
  * @param backup the backup that was written, or that is restored. A completed restore without it
  *     has found no backup.
+ * @param awaitsFormerJob whether the next attempt waits for the Job or the pod of the last one to
+ *     go
  */
 public record BackupStatus(
     BackupPhase phase,
@@ -25,7 +27,8 @@ public record BackupStatus(
     Optional<Uid> clusterUid,
     Optional<Instant> startTime,
     Optional<Instant> completionTime,
-    Optional<BackupSummary> backup) {
+    Optional<BackupSummary> backup,
+    boolean awaitsFormerJob) {
 
   /** The status of a resource that has not been reconciled. */
   public static final BackupStatus NONE =
@@ -37,7 +40,8 @@ public record BackupStatus(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          false);
 
   public BackupStatus {
     conditions = List.copyOf(conditions);
@@ -46,6 +50,11 @@ public record BackupStatus(
   /** Returns the condition that explains the phase. */
   public Optional<Condition> ready() {
     return conditions.stream().filter(one -> one.type() == ConditionType.READY).findAny();
+  }
+
+  /** Returns a colon and the explanation of the phase, for the message of another resource. */
+  public String detail() {
+    return ready().map(ready -> ": " + ready.message()).orElse("");
   }
 
   /** Returns a copy that records the start of an attempt on a cluster. */
@@ -65,6 +74,14 @@ public record BackupStatus(
   private BackupStatus with(
       Optional<Uid> cluster, Optional<Instant> start, Optional<BackupSummary> summary) {
     return new BackupStatus(
-        phase, observedGeneration, conditions, attempts, cluster, start, completionTime, summary);
+        phase,
+        observedGeneration,
+        conditions,
+        attempts,
+        cluster,
+        start,
+        completionTime,
+        summary,
+        awaitsFormerJob);
   }
 }

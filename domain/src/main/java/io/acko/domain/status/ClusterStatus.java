@@ -29,6 +29,7 @@ import java.util.SortedMap;
  * @param namespaces the usage of each Aerospike namespace
  * @param progress present while pods are restarted, added or removed, or partitions migrate
  * @param lastBackup the newest completed backup; empty if the cluster has none
+ * @param problems most severe first
  */
 public record ClusterStatus(
     Optional<ClusterPhase> phase,
@@ -57,7 +58,9 @@ public record ClusterStatus(
     List<PodRestart> restarts,
     SortedMap<String, NamespaceStatus> namespaces,
     Optional<ChangeProgress> progress,
-    Optional<LastBackup> lastBackup) {
+    Optional<LastBackup> lastBackup,
+    List<Problem> problems,
+    Milestones milestones) {
 
   /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
@@ -69,6 +72,24 @@ public record ClusterStatus(
     pendingRestartPods = List.copyOf(pendingRestartPods);
     restarts = List.copyOf(restarts);
     namespaces = ImmutableSortedMap.copyOf(namespaces);
+    problems = List.copyOf(problems);
+  }
+
+  /** Returns the most severe problem with this reason. */
+  public Optional<Problem> problem(Reason reason) {
+    return problems.stream().filter(problem -> problem.reason() == reason).findFirst();
+  }
+
+  /** Returns the most severe problem of this category. */
+  public Optional<Problem> problem(Category category) {
+    return problems.stream().filter(problem -> problem.is(category)).findFirst();
+  }
+
+  /** Returns the problems that the other status does not have. */
+  public List<Problem> problemsNotIn(ClusterStatus other) {
+    return problems.stream()
+        .filter(problem -> other.problems.stream().noneMatch(problem::isSameAs))
+        .toList();
   }
 
   public Optional<Condition> condition(ConditionType type) {
@@ -141,7 +162,9 @@ public record ClusterStatus(
         .restarts(restarts)
         .namespaces(namespaces)
         .progress(progress)
-        .lastBackup(lastBackup);
+        .lastBackup(lastBackup)
+        .problems(problems)
+        .milestones(milestones);
   }
 
   /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
@@ -173,6 +196,8 @@ public record ClusterStatus(
     private SortedMap<String, NamespaceStatus> namespaces = Collections.emptySortedMap();
     private Optional<ChangeProgress> progress = Optional.empty();
     private Optional<LastBackup> lastBackup = Optional.empty();
+    private List<Problem> problems = List.of();
+    private Milestones milestones = Milestones.NONE;
 
     private Builder() {}
 
@@ -311,6 +336,16 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder problems(List<Problem> value) {
+      problems = value;
+      return this;
+    }
+
+    public Builder milestones(Milestones value) {
+      milestones = value;
+      return this;
+    }
+
     public ClusterStatus build() {
       return new ClusterStatus(
           phase,
@@ -339,7 +374,9 @@ public record ClusterStatus(
           restarts,
           namespaces,
           progress,
-          lastBackup);
+          lastBackup,
+          problems,
+          milestones);
     }
   }
 }

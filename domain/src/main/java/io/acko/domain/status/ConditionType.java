@@ -5,6 +5,9 @@ import java.util.stream.Stream;
 
 /** The condition types of a cluster, in the order in which they are written. */
 public enum ConditionType {
+  DATA_AT_RISK("DataAtRisk"),
+  STOP_WRITES("StopWrites"),
+  DEGRADED("Degraded"),
   AVAILABLE("Available"),
   READY("Ready"),
   RECONCILING("Reconciling"),
@@ -15,19 +18,8 @@ public enum ConditionType {
   DYNAMIC_CONFIG_DEGRADED("DynamicConfigDegraded"),
   MIGRATION_COMPLETE("MigrationComplete"),
   REVISION_PENDING("RevisionPending"),
-  RESTARTING("Restarting"),
   DISRUPTION_BLOCKED("DisruptionBlocked"),
-  DISRUPTION_OVERDUE("DisruptionOverdue"),
-  POD_FAILED("PodFailed"),
-  MEMBER_MISSING("MemberMissing"),
-  DATA_AT_RISK("DataAtRisk"),
-  STOP_WRITES("StopWrites"),
-  CAPACITY_LOW("CapacityLow"),
   ACL_SYNCED("ACLSynced"),
-  NETWORK_POLICY_APPLIED("NetworkPolicyApplied"),
-  ADDRESSES_RESOLVED("AddressesResolved"),
-  MONITORING_ACTIVE("MonitoringActive"),
-  PROTECTION_DEGRADED("ProtectionDegraded"),
   RECONCILIATION_PAUSED("ReconciliationPaused"),
   RECONCILE_HEALTHY("ReconcileHealthy"),
   CIRCUIT_BREAKER_OPEN("CircuitBreakerOpen");

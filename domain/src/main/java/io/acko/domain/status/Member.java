@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An entry of {@code status.members}: an Aerospike node that has joined the cluster.
+ * An entry of {@code status.internal.members}: an Aerospike node that has joined the cluster.
  *
  * @param pod the UID of the pod that joined; a replacement takes the entry once it has joined too
  * @param outages how often the node has gone missing without a long time as a member in between

@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,28 +14,50 @@ import java.util.Optional;
  * @param stopWritesPods the pods that reject writes
  * @param fullSets the sets that have reached their quota
  * @param warning why writes may soon be rejected
+ * @param records the records of the whole cluster without their replicas; follows the servers in
+ *     steps
+ * @param migratingPartitions what all nodes together have left to send or receive
  */
 public record NamespaceStatus(
     int usedPercent,
     int limitPercent,
     long totalBytes,
-    Optional<CapacityProblem> stopWrites,
+    Optional<Reason> stopWrites,
     List<String> stopWritesPods,
     List<String> fullSets,
-    Optional<CapacityProblem> warning) {
+    Optional<Reason> warning,
+    long records,
+    long migratingPartitions) {
+
   public NamespaceStatus {
     stopWritesPods = List.copyOf(stopWritesPods);
     fullSets = List.copyOf(fullSets);
   }
 
+  /** Returns a copy with the counts of the whole cluster. */
+  public NamespaceStatus withCounts(long allRecords, long migrating) {
+    return new NamespaceStatus(
+        usedPercent,
+        limitPercent,
+        totalBytes,
+        stopWrites,
+        stopWritesPods,
+        fullSets,
+        warning,
+        allRecords,
+        migrating);
+  }
+
   /** Describes the usage in one line. */
   public String summary() {
-    return usedPercent
-        + "% of "
-        + (totalBytes >> 20)
-        + " MiB used, limit "
-        + limitPercent
-        + "%"
+    return String.format(
+            Locale.ROOT,
+            "%,d records when last counted, %d%% of %d MiB used, limit %d%%",
+            records,
+            usedPercent,
+            totalBytes >> 20,
+            limitPercent)
+        + (migratingPartitions > 0 ? ", " + migratingPartitions + " partitions to migrate" : "")
         + stopWrites
             .map(cause -> ", stop-writes: " + cause.text())
             .or(() -> warning.map(one -> ", " + one.text()))

@@ -30,7 +30,8 @@ public record PodStatus(
     Optional<String> nodeId,
     Optional<String> clusterName,
     List<String> accessEndpoints,
-    Optional<Long> migratingPartitions) {
+    Optional<Long> migratingPartitions,
+    Optional<String> serverVersion) {
   public PodStatus {
     dynamicConfigChanges = List.copyOf(dynamicConfigChanges);
     accessEndpoints = List.copyOf(accessEndpoints);

@@ -5,13 +5,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Records that as many nodes lost their storage, without a stable state in between, as a namespace
- * had replicas.
+ * Records that as many nodes lost their storage or were killed, without a stable state in between,
+ * as a namespace had replicas.
  *
- * @param pods the pods that lost their storage
+ * @param pods the pods that lost their storage or were killed
  * @param time when that was first observed
+ * @param onlyRecentWrites whether the storage was kept, so that only unflushed writes are affected
  */
-public record PossibleDataLoss(List<String> namespaces, List<String> pods, Instant time) {
+public record PossibleDataLoss(
+    List<String> namespaces, List<String> pods, Instant time, boolean onlyRecentWrites) {
   /** How long the status reports it. The cluster itself is healthy again within seconds. */
   public static final Duration RETENTION = Duration.ofHours(24);
 

@@ -12,6 +12,7 @@ import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,7 +45,7 @@ class BackupChecksTest {
 
     cluster.later(Duration.ofHours(5));
     assertThat(removesPod()).isFalse();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isEmpty();
 
     cluster.later(Duration.ofHours(1));
     assertThat(removesPod()).isTrue();

@@ -190,4 +190,15 @@ class SmallClusterTest {
     assertThat(risk(cluster.later(Duration.ofHours(23)))).contains("RecordsMayBeLost");
     assertThat(risk(cluster.later(Duration.ofHours(1)))).isEmpty();
   }
+
+  @Test
+  void recentWritesAreReportedOnlyIfAllReplicasWereKilled() {
+    TestCluster cluster = running(onPvc(3, 2));
+    cluster.pod(POD).restartContainer();
+    assertThat(risk(cluster.copy().joined("5EEE"))).isEmpty();
+
+    cluster.pod("demo-0-1").restartContainer();
+
+    assertThat(risk(cluster.joined("5EEE"))).contains("RecentWritesMayBeLost");
+  }
 }

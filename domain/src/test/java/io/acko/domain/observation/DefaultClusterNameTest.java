@@ -72,7 +72,7 @@ class DefaultClusterNameTest {
       textBlock =
           """
       demo      | appliedSpec  | {}
-      demo      | acceptedSpec | {demo-0-0: {clusterName: demo.data}, demo-0-1: {}}
+      demo      | internal     | {demo-0-0: {clusterName: demo.data}, demo-0-1: {}}
       demo.data | appliedSpec  | {demo-0-0: {clusterName: demo}}
       """)
   void renameThatTheReconcileRejectedCanBeReverted(String rejected, String field, String pods) {
@@ -85,7 +85,12 @@ class DefaultClusterNameTest {
     JsonObject reverted =
         Doc.of("{metadata: {name: demo, namespace: data}}")
             .with("spec", spec)
-            .with("status", Doc.of("{pods: " + pods + "}").with(field, spec));
+            .with(
+                "status",
+                Doc.of("{pods: " + pods + "}")
+                    .with(
+                        field,
+                        field.equals("internal") ? JsonObject.of("acceptedSpec", spec) : spec));
     JsonObject stored =
         reverted.overlaidBy(
             Doc.of("{spec: {aerospikeConfig: {service: {cluster-name: " + rejected + "}}}}"));

@@ -12,6 +12,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ class KnownStatusBugsTest {
     }
     assertThat(cluster.status().failedReconcileCount()).isZero();
     assertThat(cluster.status().breaker().isClean()).isTrue();
-    assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Condition.Status.TRUE);
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isPresent();
   }
 
   @Test

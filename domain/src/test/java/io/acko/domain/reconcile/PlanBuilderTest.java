@@ -17,6 +17,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class PlanBuilderTest {
         evaluate(
             policy(new PolicyResult.Fail(FAILURE)),
             policy(act(SERVICE)),
-            policy(waitFor("Skipped")),
+            policy(waitFor(Reason.PAUSED)),
             protective(act(PDB)));
 
     assertThat(results.failure()).contains(FAILURE);
@@ -52,13 +53,15 @@ class PlanBuilderTest {
     PlanBuilder results =
         evaluate(
             policy(act(SERVICE)),
-            policy(waitFor("First")),
+            policy(waitFor(Reason.STALE_PVC)),
             policy(act(CONFIG_MAP)),
             protective(act(PDB)),
-            policy(waitFor("Second")));
+            policy(waitFor(Reason.RESUMING)));
 
     assertThat(results.plan().steps()).containsExactly(SERVICE, PDB);
-    assertThat(results.waits()).extracting(WaitReason::reason).containsExactly("First", "Second");
+    assertThat(results.waits())
+        .extracting(WaitReason::reason)
+        .containsExactly(Reason.STALE_PVC, Reason.RESUMING);
   }
 
   @Test
@@ -108,11 +111,13 @@ class PlanBuilderTest {
   @Test
   void onlyTheFirstWaitPersistsStateAndOnlyWithoutRequiredSteps() {
     Policy persisting =
-        policy(new PolicyResult.Wait(new WaitReason("Confirming", "", Optional.empty()), STATE));
+        policy(
+            new PolicyResult.Wait(
+                new WaitReason(Reason.CONFIRMING_STABILITY, "", Optional.empty()), STATE));
 
     assertThat(evaluate(policy(act(BEST_EFFORT)), persisting).stateAlways()).isEqualTo(STATE);
     assertThat(evaluate(policy(act(SERVICE)), persisting).stateAlways()).isEmpty();
-    assertThat(evaluate(policy(waitFor("First")), persisting).stateAlways()).isEmpty();
+    assertThat(evaluate(policy(waitFor(Reason.STALE_PVC)), persisting).stateAlways()).isEmpty();
   }
 
   private static PlanBuilder evaluate(Policy... policies) {
@@ -139,7 +144,7 @@ class PlanBuilderTest {
     return new PolicyResult.Apply(List.of(step));
   }
 
-  private static PolicyResult waitFor(String reason) {
+  private static PolicyResult waitFor(Reason reason) {
     return new PolicyResult.Wait(new WaitReason(reason, "", Optional.empty()));
   }
 

@@ -23,7 +23,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,15 +177,10 @@ class ProtectionTest {
     assertThat(delays.subList(0, 7)).isSorted();
     assertThat(delays.getLast()).isBetween(54_000L, 60_000L);
     assertThat(delays.getFirst()).isBetween(900L, 1_100L);
-    assertThat(
-            cluster
-                .status()
-                .trueCondition(ConditionType.PROTECTION_DEGRADED)
-                .orElseThrow()
-                .message())
+    assertThat(cluster.status().problem(Reason.PROTECTION_DEGRADED).orElseThrow().message())
         .contains(PDB, "the webhook is down");
     cluster.reconcile();
-    assertThat(cluster.status().condition(ConditionType.PROTECTION_DEGRADED)).isEmpty();
+    assertThat(cluster.status().problem(Reason.PROTECTION_DEGRADED)).isEmpty();
   }
 
   @ParameterizedTest
@@ -208,10 +203,10 @@ class ProtectionTest {
       result.status().ifPresent(cluster::status);
     }
 
-    assertThat(cluster.status().trueCondition(ConditionType.PROTECTION_DEGRADED))
+    assertThat(cluster.status().problem(Reason.PROTECTION_DEGRADED))
         .hasValueSatisfying(condition -> assertThat(condition.message()).contains(PDB));
     cluster.later(Duration.ofHours(2)).reconcile();
-    assertThat(cluster.status().condition(ConditionType.PROTECTION_DEGRADED)).isEmpty();
+    assertThat(cluster.status().problem(Reason.PROTECTION_DEGRADED)).isEmpty();
   }
 
   @Test
@@ -229,8 +224,7 @@ class ProtectionTest {
 
     ReconcileResult result = planner.complete(decision, List.of(outcome), cluster.now());
 
-    assertThat(result.status().orElseThrow().condition(ConditionType.PROTECTION_DEGRADED))
-        .isEmpty();
+    assertThat(result.status().orElseThrow().problem(Reason.PROTECTION_DEGRADED)).isEmpty();
   }
 
   @Test

@@ -59,19 +59,19 @@ class CrdMetadataTest {
   }
 
   @Test
-  void clusterPrinterColumnsAreAckosAndProgress() {
+  void clusterPrinterColumnsShowTheHeadline() {
     assertThat(columns(CLUSTERS))
         .containsExactly(
-            "RackSize integer .spec.size 0",
-            "Health string .status.health 0",
+            "Ready string .status.health 0",
+            "Status string .status.state 0",
             "Phase string .status.phase 0",
             "Age date .metadata.creationTimestamp 0",
-            "Available string .status.conditions[?(@.type=='Available')].status 0",
-            "Progress string .status.progress.summary 0",
+            "RackSize integer .spec.size 1",
+            "Available string .status.conditions[?(@.type=='Available')].status 1",
             "Image string .spec.image 1",
             "ObservedGen integer .status.observedGeneration 1",
-            "PhaseReason string .status.phaseReason 1",
-            "AS-Size integer .status.aerospikeClusterSize 1");
+            "AS-Size integer .status.aerospikeClusterSize 1",
+            "Message string .status.message 0");
   }
 
   @Test

@@ -24,6 +24,11 @@ public interface ClusterReader {
   Reading<Map<String, String>> podNodes(ClusterKey key);
 
   /**
+   * Returns the zone of a Kubernetes node; empty if it has none or cannot be read. Never throws.
+   */
+  Optional<String> zone(String node);
+
+  /**
    * A Kubernetes Event.
    *
    * @param at when it last occurred, if known

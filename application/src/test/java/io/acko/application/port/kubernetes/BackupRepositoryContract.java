@@ -56,7 +56,8 @@ public abstract class BackupRepositoryContract {
                   "8.1.2.0",
                   5_000_000_000L,
                   6_000_000_000L,
-                  List.of(new BackupSummary.Namespace("test", 7, 8)))));
+                  List.of(new BackupSummary.Namespace("test", 7, 8)))),
+          true);
 
   protected abstract BackupRepository repository();
 

@@ -15,6 +15,7 @@ import io.acko.domain.spec.Volume;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,7 +48,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return resource.lifecycle().isProtected()
-        ? waitFor("DeletionProtected", PROTECTED)
+        ? waitFor(Reason.DELETION_PROTECTED, PROTECTED)
         : cleanup(context)
             .orElseGet(
                 () -> patch(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
@@ -140,7 +141,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
             ? Optional.empty()
             : Optional.of(
                 waitFor(
-                    "DeletingStatefulSets",
+                    Reason.DELETING_STATEFUL_SETS,
                     "Waiting for the StatefulSets to be deleted before deleting their PVCs"))
         : Optional.of(new PolicyResult.Apply(steps));
   }
@@ -157,7 +158,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .toList();
     return steps.isEmpty()
         ? waitFor(
-            "DeletingPVCs",
+            Reason.DELETING_PVCS,
             "Waiting for PVCs to be deleted: "
                 + toDelete.stream()
                     .map(pvc -> pvc.object().ref().name())
@@ -165,7 +166,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
         : new PolicyResult.Apply(steps);
   }
 
-  private static PolicyResult waitFor(String reason, String what) {
+  private static PolicyResult waitFor(Reason reason, String what) {
     return new PolicyResult.Wait(new WaitReason(reason, what, Optional.empty()));
   }
 

@@ -13,6 +13,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -138,6 +139,6 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   private static WaitReason hibernating(String what, Optional<Duration> recheck) {
-    return new WaitReason("Hibernating", what, recheck);
+    return new WaitReason(Reason.HIBERNATING, what, recheck);
   }
 }

@@ -7,6 +7,7 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class HibernationRecoveryPolicy implements ReconcilePolicy {
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
             new WaitReason(
-                "Resuming",
+                Reason.RESUMING,
                 "Restoring the hibernation state in the status from the StatefulSet annotations",
                 Optional.of(SOON)),
             Optional.of(

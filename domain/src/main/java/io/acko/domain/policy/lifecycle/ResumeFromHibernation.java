@@ -17,6 +17,7 @@ import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
                 + missing.stream().map(this::describe).collect(Collectors.joining(", "))
                 + remedy(missing);
     return new PolicyResult.Wait(
-        new WaitReason("Resuming", what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
+        new WaitReason(
+            Reason.RESUMING, what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
   }
 
   private String remedy(List<String> missing) {

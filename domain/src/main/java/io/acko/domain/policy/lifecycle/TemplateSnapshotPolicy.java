@@ -10,6 +10,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class TemplateSnapshotPolicy implements ReconcilePolicy {
     if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
       return new PolicyResult.Wait(
           new WaitReason(
-              "TemplateUnavailable",
+              Reason.TEMPLATE_UNAVAILABLE,
               "Template '"
                   + name
                   + "' (spec.templateRef) is unavailable: "

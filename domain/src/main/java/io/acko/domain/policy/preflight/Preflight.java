@@ -42,8 +42,6 @@ import java.util.stream.Stream;
  * @param rack the first rack that would get the revision
  */
 public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) {
-  /** The reason of the wait for a preflight pod. */
-  public static final String RUNNING = "PreflightRunning";
 
   /** The start of the message of a failed preflight. */
   public static final String FAILED = "Preflight failed, change not applied: ";

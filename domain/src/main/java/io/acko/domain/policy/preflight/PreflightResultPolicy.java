@@ -5,6 +5,7 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
             running ->
                 new PolicyResult.Wait(
                     new WaitReason(
-                        Preflight.RUNNING,
+                        Reason.PREFLIGHT_RUNNING,
                         "Testing the change in preflight pod "
                             + running.name()
                             + " before any pod is restarted",

@@ -21,8 +21,8 @@ import java.util.Optional;
  * Manages the metrics Service, the ServiceMonitor and the PrometheusRule.
  *
  * <p>Monitoring must never block the database, so this policy never waits. If the Prometheus CRDs
- * are not installed, it writes nothing and the condition {@code MonitoringActive} reports that.
- * Objects with a different owner are not touched.
+ * are not installed, it writes nothing and the condition {@code Degraded} reports that. Objects
+ * with a different owner are not touched.
  */
 public final class MonitoringPolicy implements ReconcilePolicy {
 

@@ -6,6 +6,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.scaleup.StalePvcCheck;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,6 +27,6 @@ final class BlockedScaleUp {
         .mapToObj(i -> StalePvcCheck.blocker(context.observed(), racks.get(i), replicas.get(i)))
         .flatMap(Optional::stream)
         .findFirst()
-        .map(why -> new PolicyResult.Wait(new WaitReason("StalePVC", why, Optional.empty())));
+        .map(why -> new PolicyResult.Wait(new WaitReason(Reason.STALE_PVC, why, Optional.empty())));
   }
 }

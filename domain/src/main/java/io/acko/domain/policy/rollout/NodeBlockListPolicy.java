@@ -10,6 +10,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   private static PolicyResult cannotMove(ReconcileContext context, ObservedPod pod) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "NoEligibleNode",
+            Reason.NO_ELIGIBLE_NODE,
             pod.name()
                 + " cannot be moved off Kubernetes node "
                 + pod.nodeName().orElseThrow()

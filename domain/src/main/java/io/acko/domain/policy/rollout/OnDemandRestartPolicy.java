@@ -10,6 +10,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodRestart;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.util.Comparator;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
             .collect(Collectors.joining(", "));
     return new PolicyResult.Wait(
         new WaitReason(
-            "OperationInProgress",
+            Reason.OPERATION_IN_PROGRESS,
             "Operation " + run.id() + " is waiting for restarted pods to become ready: " + others,
             Optional.empty()));
   }

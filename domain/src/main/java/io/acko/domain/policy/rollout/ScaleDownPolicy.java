@@ -9,6 +9,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.ScaleDownRollback;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   private static PolicyResult rolledBack(ScaleDownRollback rollback) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "ScaleDownRolledBack",
+            Reason.SCALE_DOWN_ROLLED_BACK,
             rollback.statefulSet()
                 + " keeps "
                 + rollback.replicas()

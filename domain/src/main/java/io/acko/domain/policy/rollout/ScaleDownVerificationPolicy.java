@@ -16,6 +16,7 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.ScaleDownRollback;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
             context.resource().generation());
     return new PolicyResult.Wait(
         new WaitReason(
-            "RecordsMissing",
+            Reason.RECORDS_MISSING,
             String.join(", ", scaleDown.pods().keySet())
                 + " is being restored because records are missing after the scale-down: "
                 + missing,

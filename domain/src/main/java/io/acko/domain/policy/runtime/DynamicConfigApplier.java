@@ -12,6 +12,7 @@ import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.Reason;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
   private PolicyResult recordRollout(DynamicConfigRollout rollout) {
     return new PolicyResult.Wait(
         new WaitReason(
-            SetConfigSteps.REASON,
+            Reason.APPLYING_DYNAMIC_CONFIG,
             "Applying the dynamic configuration to " + String.join(", ", plan.targets().keySet()),
             Optional.of(SetConfigSteps.SOON)),
         Optional.of(context.operatorState().withDynamicConfig(Optional.of(rollout))));

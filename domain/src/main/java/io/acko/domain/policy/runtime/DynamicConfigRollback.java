@@ -7,6 +7,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.dynamicconfig.ConfigDrift;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
         ? new PolicyResult.InSync()
         : new PolicyResult.Wait(
             new WaitReason(
-                "DynamicConfigRejected",
+                Reason.DYNAMIC_CONFIG_REJECTED,
                 "Aerospike rejected the dynamic configuration change, and the previous values"
                     + " were restored. Correct spec.aerospikeConfig, or set "
                     + "spec.enableDynamicConfigUpdate to false to apply it with a rolling restart",
@@ -81,7 +82,7 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
   private PolicyResult store(PersistedOperatorState after) {
     return new PolicyResult.Wait(
         new WaitReason(
-            SetConfigSteps.REASON,
+            Reason.APPLYING_DYNAMIC_CONFIG,
             "The previous configuration has been restored on all Aerospike nodes",
             Optional.of(SetConfigSteps.SOON)),
         Optional.of(after));

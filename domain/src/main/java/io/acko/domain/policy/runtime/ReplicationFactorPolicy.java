@@ -19,6 +19,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   private static PolicyResult waiting(List<String> unknown) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "ReplicationFactorUnknown",
+            Reason.REPLICATION_FACTOR_UNKNOWN,
             "No pod is started until every running Aerospike node has the new replication"
                 + " factor: "
                 + String.join("; ", unknown.stream().limit(3).toList()),

@@ -10,6 +10,7 @@ import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ final class SetConfigSteps {
   /** How many times the same command is sent. */
   static final int MAX_ATTEMPTS = 3;
 
-  static final String REASON = "ApplyingDynamicConfig";
   static final Duration SOON = Duration.ofSeconds(1);
   private static final Duration LATER = Duration.ofSeconds(5);
 
@@ -108,7 +108,7 @@ final class SetConfigSteps {
   static PolicyResult waiting(List<String> unknown) {
     return new PolicyResult.Wait(
         new WaitReason(
-            "RuntimeConfigUnknown",
+            Reason.RUNTIME_CONFIG_UNKNOWN,
             unknown.stream().limit(3).collect(Collectors.joining("; ")),
             Optional.of(LATER)));
   }
@@ -133,7 +133,10 @@ final class SetConfigSteps {
         Optional.of(context.operatorState().withDynamicConfig(Optional.of(rollout)));
     return steps.isEmpty()
         ? new PolicyResult.Wait(
-            new WaitReason(REASON, "The Aerospike nodes are unreachable", Optional.of(LATER)))
+            new WaitReason(
+                Reason.APPLYING_DYNAMIC_CONFIG,
+                "The Aerospike nodes are unreachable",
+                Optional.of(LATER)))
         : new PolicyResult.Apply(steps, tried, tried);
   }
 }

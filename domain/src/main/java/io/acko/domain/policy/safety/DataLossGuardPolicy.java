@@ -14,6 +14,7 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +75,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
     String hint = DataLossOverride.of(context.resource()).hint(all);
     return new PolicyResult.Wait(
-        new WaitReason("SpecWouldLoseData", what + hint, Optional.empty()));
+        new WaitReason(Reason.SPEC_WOULD_LOSE_DATA, what + hint, Optional.empty()));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */

@@ -1,13 +1,14 @@
 package io.acko.domain.policy.safety;
 
+import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,13 +34,14 @@ public final class SpecValidationPolicy implements ReconcilePolicy {
     ClusterStatus status = context.resource().status();
     boolean wasRejected =
         status
-            .condition(ConditionType.RECONCILE_HEALTHY)
-            .filter(healthy -> healthy.status() == Condition.Status.FALSE)
+            .breaker()
+            .opening()
+            .filter(open -> open.cause() == BreakerOpenCause.PERMANENT_ERROR)
             .isPresent();
     long updates = context.resource().generation() - status.observedGeneration();
     return wasRejected
         ? updates <= 1
-        : updates == 1 && status.trueCondition(ConditionType.RECONCILIATION_PAUSED).isEmpty();
+        : updates == 1 && !status.phase().equals(Optional.of(ClusterPhase.PAUSED));
   }
 
   private static boolean isRunning(ReconcileContext context) {

@@ -1,6 +1,5 @@
 package io.acko.domain.policy.startup;
 
-import io.acko.domain.failure.FailureKind;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -16,8 +15,8 @@ public final class ServerRejectionPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    return PodFailures.of(context.observed(), context.now()).stream()
-        .filter(failure -> failure.kind() == FailureKind.PERMANENT)
+    return context.observed().pods().stream()
+        .flatMap(pod -> PodFailures.rejection(context.observed(), pod).stream())
         .findFirst()
         .<PolicyResult>map(PolicyResult.Fail::new)
         .orElseGet(PolicyResult.InSync::new);

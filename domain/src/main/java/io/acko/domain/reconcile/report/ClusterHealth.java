@@ -17,6 +17,8 @@ import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.Problem;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,7 @@ import java.util.stream.Collectors;
 record ClusterHealth(
     int desired,
     int ready,
-    List<PendingPods.Cause> podProblems,
+    List<Problem> podProblems,
     List<String> outdated,
     List<String> dynamicPending,
     List<String> revisionPending,
@@ -64,7 +66,7 @@ record ClusterHealth(
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
   /** Only {@code configPending} refers to {@code requested}, which may not be in effect. */
-  static ClusterHealth of(ObservedCluster observed, ClusterSpec requested) {
+  static ClusterHealth of(ObservedCluster observed, ClusterSpec requested, Instant now) {
     ClusterSpec spec = observed.resource().spec();
     List<ObservedPod> serving =
         observed.pods().stream()
@@ -78,7 +80,7 @@ record ClusterHealth(
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
-        new PendingPods(observed).causes(),
+        new PendingPods(observed).problems(now),
         revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
         dynamic,
         revisions.pending(),
@@ -111,7 +113,7 @@ record ClusterHealth(
   }
 
   boolean rejectsWrites() {
-    return CapacityCondition.STOP_WRITES.reason(namespaces).isPresent();
+    return namespaces.values().stream().anyMatch(namespace -> namespace.stopWrites().isPresent());
   }
 
   boolean allPodsReady() {

@@ -3,8 +3,6 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreakerEvent;
-import io.acko.domain.failure.FailureKind;
-import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ClusterResource;
@@ -20,22 +18,20 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.state.storage.DeletedRecords;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
 public final class EventFactory {
-  /** The reason of the event that starts a rolling restart. */
-  public static final String RESTART_STARTED = "RollingRestartStarted";
 
   private EventFactory() {}
 
@@ -214,10 +210,7 @@ public final class EventFactory {
     TemplateEvents.of(resource, after).forEach(events::add);
     ClusterStatus before = resource.status();
     events.addAll(RolloutEvents.of(before, after));
-    events.addAll(MissingMembers.events(before, after));
-    for (CapacityCondition capacity : CapacityCondition.values()) {
-      events.addAll(capacity.events(before, after));
-    }
+    events.addAll(new ProblemEvents(before, after).events());
     becameTrue(before, after, ConditionType.RECONCILIATION_PAUSED)
         .ifPresent(
             paused ->
@@ -232,150 +225,32 @@ public final class EventFactory {
                         "ReconciliationResumed",
                         "Reconciliation resumed",
                         "resumed/" + paused.lastTransitionTime())));
-    becameTrue(before, after, ConditionType.DISRUPTION_OVERDUE)
-        .ifPresent(condition -> events.add(overdue(condition, before)));
-    podFailure(resource, after).ifPresent(events::add);
+
     becameTrue(before, after, ConditionType.BOOTSTRAPPED)
         .ifPresent(
             ended ->
                 events.add(
                     new ClusterEvent(
                         Severity.NORMAL, "Bootstrapped", ended.message(), "bootstrapped")));
-    foreignNode(after)
-        .filter(_ -> foreignNode(before).isEmpty())
-        .ifPresent(condition -> events.add(warning("ForeignNode", condition, before)));
-    becameTrue(before, after, ConditionType.DYNAMIC_CONFIG_DEGRADED)
-        .ifPresent(condition -> events.add(warning("DynamicConfigDegraded", condition, before)));
+    // Users may believe that their data is protected, although the cluster works as it can.
     after
-        .condition(ConditionType.ACL_SYNCED)
-        .filter(
-            condition ->
-                !resource
-                    .status()
-                    .condition(condition.type())
-                    .map(Condition::reason)
-                    .equals(Optional.of(condition.reason())))
-        .ifPresent(condition -> events.add(warning(condition.reason(), condition, before)));
-    after
-        .operatorState()
-        .disruption()
-        .scaleDownRollback()
-        .filter(
-            rollback ->
-                !resource
-                    .status()
-                    .operatorState()
-                    .disruption()
-                    .scaleDownRollback()
-                    .equals(Optional.of(rollback)))
-        .ifPresent(
-            rollback ->
-                events.add(
-                    new ClusterEvent(
-                        Severity.WARNING,
-                        "ScaleDownRolledBack",
-                        rollback.statefulSet()
-                            + " is scaled up again, because records are missing: "
-                            + rollback.missing()
-                            + ". A pod that returns with its PVC can bring back deleted records;"
-                            + " delete them again, then run acko restart --refill",
-                        "undone/" + rollback.generation() + "/" + rollback.replicas())));
-    return events;
-  }
-
-  /** Returns the warnings that a restart can bring deleted records back. */
-  public static List<ClusterEvent> deletedRecords(ObservedCluster observed, ClusterStatus after) {
-    List<ClusterEvent> events = new ArrayList<>(RefillEvents.skipped(observed, after));
-    restartWithoutRefill(observed, after).ifPresent(events::add);
-    return events;
-  }
-
-  /** Warns once, at the start of a rolling restart. */
-  private static Optional<ClusterEvent> restartWithoutRefill(
-      ObservedCluster observed, ClusterStatus after) {
-    ClusterStatus before = observed.resource().status();
-    return becameTrue(before, after, ConditionType.RESTARTING)
-        .map(_ -> DeletedRecords.reported(observed, after.operatorState().operation()))
-        .filter(namespaces -> !namespaces.isEmpty())
+        .problem(Category.ACCESS_CONTROL)
+        .filter(_ -> before.problem(Category.ACCESS_CONTROL).isEmpty())
         .map(
-            namespaces ->
+            ignored ->
                 transition(
                     Severity.WARNING,
-                    "DeletedRecordsMayReturn",
-                    "This restart can bring back deleted, truncated or evicted records of namespace "
-                        + String.join(", ", namespaces)
-                        + ". To prevent that in later restarts, "
-                        + DeletedRecords.REMEDY,
-                    before));
-  }
-
-  private static Optional<Condition> foreignNode(ClusterStatus status) {
-    return status
-        .trueCondition(ConditionType.DATA_AT_RISK)
-        .filter(condition -> condition.reason().equals(DataRisk.FOREIGN_NODE));
-  }
-
-  /** Reports a failing pod once: by the circuit breaker, as a failed restart, or on its own. */
-  private static Optional<ClusterEvent> podFailure(ClusterResource resource, ClusterStatus after) {
-    ClusterStatus before = resource.status();
-    Optional<Condition> failed = after.trueCondition(ConditionType.POD_FAILED);
-    Optional<String> reason = failed.map(Condition::reason);
-    // After a correction, the rejected pods keep crashing until they are replaced.
-    if (Stream.concat(failed.stream(), before.trueCondition(ConditionType.POD_FAILED).stream())
-        .anyMatch(
-            condition -> FailureReason.of(condition.reason()).kind() == FailureKind.PERMANENT)) {
-      return Optional.empty();
-    }
-    Optional<Condition> restart =
-        after
-            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(condition -> condition.reason().equals(BlockedDisruption.RESTART_FAILED));
-    if (failed.isEmpty()) {
-      return restart
-          .filter(
-              _ ->
-                  before
-                      .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-                      .filter(BlockedDisruption::canBecomeOverdue)
-                      .isEmpty())
-          .map(condition -> warning("RestartFailed", condition, before));
-    }
-    // The key also covers a container that runs for a while between its crashes.
-    return failed
-        .filter(
-            _ ->
-                !before
-                    .trueCondition(ConditionType.POD_FAILED)
-                    .map(Condition::reason)
-                    .equals(reason))
-        .map(
-            condition ->
-                new ClusterEvent(
-                    Severity.WARNING,
-                    restart.isPresent() ? "RestartFailed" : "PodFailed",
-                    condition.reason() + ": " + restart.orElse(condition).message(),
-                    "pod-failed/" + resource.generation() + "/" + condition.reason()));
+                    ignored.reason().text(),
+                    Problem.describe(List.of(ignored)),
+                    before))
+        .ifPresent(events::add);
+    return events;
   }
 
   /** Returns the condition if it is true in {@code to} but not in {@code from}. */
-  static Optional<Condition> becameTrue(ClusterStatus from, ClusterStatus to, ConditionType type) {
+  private static Optional<Condition> becameTrue(
+      ClusterStatus from, ClusterStatus to, ConditionType type) {
     return to.trueCondition(type).filter(_ -> from.trueCondition(type).isEmpty());
-  }
-
-  /** Deduplicates by the start of the wait, which is the same in a stale and a current status. */
-  private static ClusterEvent overdue(Condition condition, ClusterStatus before) {
-    return new ClusterEvent(
-        Severity.WARNING,
-        "DisruptionOverdue",
-        condition.message(),
-        "overdue/"
-            + BlockedDisruption.since(before)
-                .map(Instant::toString)
-                .orElse(lastStatusWrite(before)));
-  }
-
-  private static ClusterEvent warning(String reason, Condition condition, ClusterStatus before) {
-    return transition(Severity.WARNING, reason, condition.message(), before);
   }
 
   /** Creates an event that is deduplicated until the next status write. */

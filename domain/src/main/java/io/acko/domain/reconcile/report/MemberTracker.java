@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Computes {@code status.members}. A node is listed from when it has joined the cluster until the
- * operator restarts or removes its pod, so planned changes are never reported as problems.
+ * Computes {@code status.internal.members}. A node is listed from when it has joined the cluster
+ * until the operator restarts or removes its pod, so planned changes are never reported as
+ * problems.
  */
 final class MemberTracker {
   private final ObservedCluster observed;

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ClusterStableResponse;
@@ -7,15 +8,17 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
-import io.acko.domain.status.CapacityProblem;
 import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Computes the usage and the capacity problems of each namespace. Every value has a hysteresis, so
@@ -24,6 +27,11 @@ import java.util.TreeMap;
 public final class NamespaceStatusCalculator {
   /** The change of usage, in percentage points, that is worth a status write. */
   private static final int USAGE_STEP = 5;
+
+  /** A change of the record count is worth a status write from this number and this fraction. */
+  private static final int MIN_RECORD_STEP = 1000;
+
+  private static final double RECORD_STEP = 0.1;
 
   /** A namespace is nearly full at this fraction of a limit. */
   private static final double NEARLY_FULL = 0.8;
@@ -59,25 +67,23 @@ public final class NamespaceStatusCalculator {
   /** Returns the status of each namespace. It stays the same while no node reports any usage. */
   public static SortedMap<String, NamespaceStatus> of(
       ObservedCluster observed, SortedMap<String, NamespaceStatus> before) {
+    return of(observed, before, /* exact= */ false);
+  }
+
+  /** With {@code exact}, also a small change of the record count is taken over. */
+  static SortedMap<String, NamespaceStatus> of(
+      ObservedCluster observed, SortedMap<String, NamespaceStatus> before, boolean exact) {
     SortedMap<String, List<Node>> byNamespace = new TreeMap<>();
     for (ObservedPod pod : observed.pods()) {
-      observed
-          .node(pod.name())
-          .known()
-          .ifPresent(
-              info ->
-                  info.namespaces()
-                      .known()
-                      .ifPresent(
-                          all ->
-                              all.forEach(
-                                  (name, namespace) -> {
-                                    if (namespace.storage().usedPercent().known().isPresent()) {
-                                      byNamespace
-                                          .computeIfAbsent(name, _ -> new ArrayList<>())
-                                          .add(new Node(pod.name(), info, namespace));
-                                    }
-                                  })));
+      Reading<AerospikeNodeInfo> info = observed.node(pod.name());
+      for (Map.Entry<String, ObservedNamespace> namespace :
+          info.flatMap(AerospikeNodeInfo::namespaces).known().orElseGet(TreeMap::new).entrySet()) {
+        if (namespace.getValue().storage().usedPercent().known().isPresent()) {
+          byNamespace
+              .computeIfAbsent(namespace.getKey(), _ -> new ArrayList<>())
+              .add(new Node(pod.name(), info.known().orElseThrow(), namespace.getValue()));
+        }
+      }
     }
     if (byNamespace.isEmpty() && !ClusterHealth.isHibernated(observed)) {
       return before;
@@ -89,19 +95,35 @@ public final class NamespaceStatusCalculator {
                 name,
                 new NamespaceStatusCalculator(
                         observed, nodes, Optional.ofNullable(before.get(name)))
-                    .status()));
+                    .status(exact)));
     return all;
   }
 
-  private NamespaceStatus status() {
+  private NamespaceStatus status(boolean exact) {
+    long migrating = sum(namespace -> namespace.partitions().migrating());
+    long records = sum(ObservedNamespace::masterObjects);
+    long stored = before.map(NamespaceStatus::records).orElse(0L);
+    // The master counts add up only if every member has responded and nothing migrates.
+    boolean complete =
+        migrating == 0
+            && nodes.stream().allMatch(node -> node.namespace().clusterSize().is(nodes.size()));
+    boolean changed = Math.abs(records - stored) >= Math.max(MIN_RECORD_STEP, stored * RECORD_STEP);
+    return usage().withCounts(complete && (exact || changed) ? records : stored, migrating);
+  }
+
+  private long sum(Function<ObservedNamespace, Reading<Long>> count) {
+    return nodes.stream().mapToLong(node -> count.apply(node.namespace()).known().orElse(0L)).sum();
+  }
+
+  private NamespaceStatus usage() {
     List<Node> stopped = nodes.stream().filter(node -> cause(node).isPresent()).toList();
     if (stopped.isEmpty() && before.filter(this::hasSilentStoppedPod).isPresent()) {
       return before.get();
     }
     Node fullest = Collections.max(nodes, Comparator.comparingDouble(Node::fractionOfLimit));
-    Optional<CapacityProblem> cause =
+    Optional<Reason> cause =
         stopped.stream().flatMap(node -> cause(node).stream()).min(Comparator.naturalOrder());
-    Optional<CapacityProblem> warning =
+    Optional<Reason> warning =
         isSettled()
             ? warning()
             : before
@@ -137,7 +159,9 @@ public final class NamespaceStatusCalculator {
                     cause,
                     pods,
                     sets,
-                    warning));
+                    warning,
+                    0,
+                    0));
   }
 
   /** Stop-writes is not known to have ended on a pod that does not respond. */
@@ -146,42 +170,41 @@ public final class NamespaceStatusCalculator {
         .anyMatch(pod -> observed.pod(pod).isPresent() && observed.node(pod).known().isEmpty());
   }
 
-  private Optional<CapacityProblem> cause(Node node) {
-    Optional<CapacityProblem> previous =
+  private Optional<Reason> cause(Node node) {
+    Optional<Reason> previous =
         before
             .filter(old -> old.stopWritesPods().contains(node.pod()))
             .flatMap(NamespaceStatus::stopWrites);
     if (node.namespace().stopWrites().is(true)) {
       // The server checks its limits only every ten seconds.
       return breachedLimit(node)
-          .or(() -> previous.filter(old -> old.compareTo(CapacityProblem.LIMIT_REACHED) < 0))
-          .or(() -> Optional.of(CapacityProblem.LIMIT_REACHED));
+          .or(() -> previous.filter(old -> old.compareTo(Reason.LIMIT_REACHED) < 0))
+          .or(() -> Optional.of(Reason.LIMIT_REACHED));
     }
     if (node.namespace().clockSkewStopWrites().is(true)) {
-      return Optional.of(CapacityProblem.CLOCK_SKEW);
+      return Optional.of(Reason.CLOCK_SKEW);
     }
     // Clients fill a single block that defragmentation has freed within moments.
     if (node.storage()
-        .hasAtMostWritableBlocks(
-            previous.equals(Optional.of(CapacityProblem.OUT_OF_BLOCKS)) ? 1 : 0)) {
-      return Optional.of(CapacityProblem.OUT_OF_BLOCKS);
+        .hasAtMostWritableBlocks(previous.equals(Optional.of(Reason.OUT_OF_FREE_BLOCKS)) ? 1 : 0)) {
+      return Optional.of(Reason.OUT_OF_FREE_BLOCKS);
     }
-    return Optional.of(CapacityProblem.SET_QUOTA).filter(_ -> !node.storage().fullSets().isEmpty());
+    return Optional.of(Reason.SET_QUOTA).filter(_ -> !node.storage().fullSets().isEmpty());
   }
 
-  private static Optional<CapacityProblem> breachedLimit(Node node) {
+  private static Optional<Reason> breachedLimit(Node node) {
     ObservedStorageUsage storage = node.storage();
     if (storage.usedPercentLimit().map(limit -> limit > 0 && node.used() >= limit).is(true)) {
-      return Optional.of(CapacityProblem.DATA_USED);
+      return Optional.of(Reason.DATA_USED_PCT);
     }
     if (storage
         .availablePercentLimit()
         .flatMap(limit -> storage.availablePercent().map(free -> free < limit))
         .is(true)) {
-      return Optional.of(CapacityProblem.DATA_AVAILABLE);
+      return Optional.of(Reason.DATA_AVAIL_PCT);
     }
     if (storage.indexesPercent() >= 100) {
-      return Optional.of(CapacityProblem.INDEXES_MEMORY);
+      return Optional.of(Reason.INDEXES_MEMORY_BUDGET);
     }
     return storage
         .systemMemoryPercentLimit()
@@ -190,7 +213,7 @@ public final class NamespaceStatusCalculator {
                 node.info().host().freeMemoryPercent().map(free -> limit > 0 && 100 - free > limit))
         .known()
         .filter(breached -> breached)
-        .map(_ -> CapacityProblem.SYSTEM_MEMORY);
+        .map(_ -> Reason.SYSTEM_MEMORY);
   }
 
   private boolean hasAllNodes() {
@@ -211,8 +234,8 @@ public final class NamespaceStatusCalculator {
                         .is(true));
   }
 
-  private Optional<CapacityProblem> warning() {
-    Optional<CapacityProblem> previous = before.flatMap(NamespaceStatus::warning);
+  private Optional<Reason> warning() {
+    Optional<Reason> previous = before.flatMap(NamespaceStatus::warning);
     double data =
         nodes.stream()
             .filter(node -> !isLimitedByEviction(node))
@@ -226,13 +249,10 @@ public final class NamespaceStatusCalculator {
             .max()
             .orElse(0);
     double fraction = Math.max(data, indexes);
-    boolean wasNearlyFull =
-        previous.filter(old -> old != CapacityProblem.NO_ROOM_FOR_NODE_LOSS).isPresent();
+    boolean wasNearlyFull = previous.filter(old -> old != Reason.NO_ROOM_FOR_NODE_LOSS).isPresent();
     if (fraction >= NEARLY_FULL * (wasNearlyFull ? WARNING_END : 1)) {
       return Optional.of(
-          data >= NEARLY_FULL * WARNING_END
-              ? CapacityProblem.NEARLY_FULL
-              : CapacityProblem.INDEXES_NEARLY_FULL);
+          data >= NEARLY_FULL * WARNING_END ? Reason.NEARLY_FULL : Reason.INDEXES_NEARLY_FULL);
     }
     // The other nodes take over data only if they have a replica to copy and lack some partitions.
     int size = nodes.size();
@@ -244,7 +264,7 @@ public final class NamespaceStatusCalculator {
             .map(factor -> factor > 1 && factor < size)
             .is(true);
     return takesOver && fraction * size / (size - 1) >= (previous.isPresent() ? WARNING_END : 1)
-        ? Optional.of(CapacityProblem.NO_ROOM_FOR_NODE_LOSS)
+        ? Optional.of(Reason.NO_ROOM_FOR_NODE_LOSS)
         : Optional.empty();
   }
 

@@ -8,12 +8,13 @@ import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
-import java.time.Instant;
+import io.acko.domain.status.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,26 +23,44 @@ import java.util.stream.Stream;
 /** Computes the phase of a cluster and the reason for it. */
 record PhaseCalculator(ClusterPhase phase, String reason) {
   /** A foreign node, missing members and the problems of pods are reported in every phase. */
-  static PhaseCalculator of(StatusInput input, ClusterHealth health, MissingMembers missing) {
+  static PhaseCalculator of(StatusInput input, ClusterHealth health, List<Problem> podProblems) {
     PhaseCalculator main = compute(input, health);
     Stream<String> foreignNode =
         ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
             .filter(text -> !main.reason.contains(text))
             .stream();
-    Stream<String> pods =
-        health.podProblems().stream()
-            .filter(cause -> !main.reason.contains(cause.text()))
-            .map(PhaseCalculator::describe);
-    Stream<String> members =
-        missing.pods().keySet().stream()
-            .filter(pod -> !main.reason.contains(pod))
-            .filter(pod -> health.podProblems().stream().noneMatch(one -> one.pod().equals(pod)))
-            .map(missing::describe);
+    List<Problem> pods =
+        podProblems.stream().filter(problem -> !main.mentions(problem, health)).toList();
     return new PhaseCalculator(
         main.phase,
-        Stream.of(foreignNode, Stream.of(main.reason), pods, members)
-            .flatMap(part -> part)
+        Stream.concat(foreignNode, Stream.of(main.reason, Problem.describe(pods)))
+            .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; ")));
+  }
+
+  private boolean mentions(Problem problem, ClusterHealth health) {
+    String pod = problem.subject();
+    return problem.is(Category.MEMBER)
+        ? reason.contains(pod)
+            || health.podProblems().stream().anyMatch(cause -> cause.subject().equals(pod))
+        : reason.contains(problem.message().substring((pod + ": ").length()));
+  }
+
+  /** A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready. */
+  boolean isReady(StatusInput input, ClusterHealth health) {
+    return phase == ClusterPhase.HIBERNATED
+        ? input.unfinishedBootstrap().isEmpty()
+        : phase == ClusterPhase.COMPLETED && !health.rejectsWrites();
+  }
+
+  /**
+   * Once the backoff has passed without a new failure, the progress is more useful than the
+   * failure.
+   */
+  static boolean isRetrying(StatusInput input) {
+    return input.breaker().state() instanceof BreakerClosedState closed
+        && (closed.nextAttempt().filter(input.now()::isBefore).isPresent()
+            || input.mode() instanceof ReconcileMode.BreakerBlocked);
   }
 
   /** A cluster whose spec is applied is not complete until it has the data of its bootstrap. */
@@ -59,10 +78,6 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
         .orElse(this);
   }
 
-  private static String describe(PendingPods.Cause cause) {
-    return cause.pod() + ": " + cause.text();
-  }
-
   private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {
     if (input.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
       return new PhaseCalculator(ClusterPhase.DELETING, waits.getFirst().message());
@@ -76,36 +91,21 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
       case BreakerHalfOpenState(BreakerOpenState opened) ->
           new PhaseCalculator(
               ClusterPhase.BACKOFF_ACTIVE, "Running a trial reconcile after: " + opened.message());
-      // Once the backoff has passed without a new failure, the progress is more useful.
-      case BreakerClosedState closed
-          when isBackingOff(closed, input.now())
-              || input.mode() instanceof ReconcileMode.BreakerBlocked ->
+      case BreakerClosedState closed when isRetrying(input) ->
           new PhaseCalculator(
               ClusterPhase.IN_PROGRESS,
               "Retrying after: "
-                  + input.retries().problem().map(WaitReason::message).orElse(closed.message()));
+                  + input.retries().problem().map(Problem::message).orElse(closed.message()));
       case BreakerClosedState _ -> progress(input, health);
     };
   }
 
-  private static boolean isBackingOff(BreakerClosedState closed, Instant now) {
-    return closed.nextAttempt().filter(next -> next.isAfter(now)).isPresent();
-  }
-
   private static PhaseCalculator progress(StatusInput input, ClusterHealth health) {
-    List<WaitReason> waits =
-        input.mode() instanceof ReconcileMode.Active(List<WaitReason> all) ? all : List.of();
     ClusterPhase busy = activity(input, health);
-    Optional<WaitReason> unwritten = input.retries().problem();
-    if (unwritten.isPresent()) {
-      return new PhaseCalculator(busy, unwritten.get().message());
-    }
-    Optional<BlockedDisruption> lostPod = BlockedDisruption.lostPod(input);
-    if (lostPod.isPresent()) {
-      return new PhaseCalculator(busy, lostPod.get().message());
-    }
-    if (!waits.isEmpty()) {
-      return new PhaseCalculator(busy, waits.getFirst().message());
+    Optional<Problem> wait =
+        input.retries().problem().or(() -> ChangeProblems.lostPod(input)).or(input::firstWait);
+    if (wait.isPresent()) {
+      return new PhaseCalculator(busy, wait.get().message());
     }
     if (input.changedObjects()) {
       return new PhaseCalculator(busy, "Applying the desired state");
@@ -117,11 +117,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
               + "spec.lifecycle.hibernated to resume.");
     }
     if (!health.podProblems().isEmpty()) {
-      return new PhaseCalculator(
-          busy,
-          health.podProblems().stream()
-              .map(PhaseCalculator::describe)
-              .collect(Collectors.joining("; ")));
+      return new PhaseCalculator(busy, Problem.describe(health.podProblems()));
     }
     if (!health.allPodsReady()) {
       boolean onlyMigrating =
@@ -176,10 +172,9 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     // The spec is applied, so a lack of room changes only the reason and the conditions.
     return new PhaseCalculator(
         ClusterPhase.COMPLETED,
-        Stream.of(CapacityCondition.values())
-            .map(one -> one.message(health.namespaces()))
-            .filter(message -> !message.isEmpty())
+        CapacityProblems.of(health.namespaces()).stream()
             .findFirst()
+            .map(problem -> Problem.describe(List.of(problem)))
             .orElse("Cluster is healthy and stable"));
   }
 
@@ -191,7 +186,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
 
   /** Returns the phase of the pending work, whether or not that work is blocked. */
   private static ClusterPhase activity(StatusInput input, ClusterHealth health) {
-    if (DynamicConfigFailure.of(input).isPresent()) {
+    if (DynamicConfigProblems.of(input).isPresent()) {
       return ClusterPhase.CONFIG_DEGRADED;
     }
     if (input.operatorState().journal().scaleDown().isPresent()) {

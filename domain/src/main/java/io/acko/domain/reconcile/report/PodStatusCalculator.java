@@ -58,7 +58,8 @@ final class PodStatusCalculator {
         node.flatMap(info -> info.nodeId().known()),
         node.flatMap(info -> info.clusterName().known()),
         node.flatMap(info -> info.endpoints().known()).orElse(List.of()),
-        node.flatMap(info -> info.migrations().partitionsRemaining().known()));
+        node.flatMap(info -> info.migrations().partitionsRemaining().known()),
+        node.flatMap(info -> info.build().known()));
   }
 
   private static Optional<DynamicConfigStatus> dynamicConfigStatus(

@@ -13,6 +13,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,10 +179,8 @@ final class ProgressCalculator {
     return phase == ClusterPhase.PAUSED
         || phase == ClusterPhase.BACKOFF_ACTIVE
         || phase == ClusterPhase.DELETING
-        || BlockedDisruption.of(input)
-            .filter(
-                blocked ->
-                    active.isEmpty() || blocked.reason().equals(BlockedDisruption.RESTART_FAILED))
+        || ChangeProblems.blocked(input)
+            .filter(blocked -> active.isEmpty() || blocked.reason() == Reason.RESTART_FAILED)
             .isPresent();
   }
 

@@ -114,17 +114,6 @@ final class RefillEvents {
         ABANDONED + "/" + uid.text());
   }
 
-  /** Returns the message of the condition Restarting, with the progress of the current refill. */
-  static String withProgress(String message, PersistedOperatorState state) {
-    return message.split("; ", 2)[0]
-        + state
-            .disruption()
-            .refill()
-            .filter(Refill::isInProgress)
-            .map(refill -> "; " + refill.message())
-            .orElse("");
-  }
-
   private static ClusterEvent event(Severity severity, String reason, Refill refill) {
     return new ClusterEvent(
         severity, reason, refill.message(), reason + "/" + refill.previous().text());

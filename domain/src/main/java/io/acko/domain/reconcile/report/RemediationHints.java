@@ -1,12 +1,16 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /** Builds the message of an open circuit breaker, with a remedy for each failure reason. */
 public final class RemediationHints {
@@ -26,6 +30,31 @@ public final class RemediationHints {
 
   static String breakerOpen(BreakerOpenState open, ClusterKey key) {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
+  }
+
+  /** Returns the remedy in the form of a problem's action, which is a clause. */
+  static String action(BreakerOpenState open) {
+    return clause(remedy(open.message(), open.reason()));
+  }
+
+  /**
+   * Returns the action for the last failure; empty if failures of several reasons are being
+   * retried.
+   */
+  static Optional<String> action(CircuitBreaker breaker) {
+    if (breaker.state() instanceof BreakerClosedState closed
+        && closed.reportedReasons().size() == 1) {
+      return Optional.of(clause(remedy(closed.message(), closed.reportedReasons().getFirst())));
+    }
+    return breaker.opening().map(RemediationHints::action);
+  }
+
+  private static String clause(String remedy) {
+    return Character.toLowerCase(remedy.charAt(0)) + remedy.substring(1, remedy.length() - 1);
+  }
+
+  private static String sentence(String clause) {
+    return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
   }
 
   private static String remedy(String failure, FailureReason reason) {
@@ -63,17 +92,15 @@ public final class RemediationHints {
           "An admission policy denied the request; contact the Kubernetes administrator.";
       case WEBHOOK_UNAVAILABLE -> "Restore the unavailable admission webhook.";
       case API_SERVER_ERROR, TIMEOUT, UNREACHABLE -> "Check the health of the API server.";
-      case REJECTED_BY_AEROSPIKE -> "Correct spec.aerospikeConfig or the rack's override.";
-      case IMAGE_PULL_FAILED ->
-          "Check the image name and imagePullSecrets; kubectl describe pod shows the registry's response.";
-      case OOM_KILLED -> "Raise the memory limit of the container.";
-      case MOUNT_FAILED ->
-          "Check the pod's PVCs, Secrets and ConfigMaps; kubectl describe pod names the volume.";
-      case CONTAINER_CRASHED -> "Read the container's log with kubectl logs --previous.";
-      case POD_NOT_STARTED -> "Run kubectl describe pod for the details.";
-      case POD_NOT_CREATED ->
-          "Correct the spec or the namespace's quota or policy; the StatefulSet controller retries within 17 minutes.";
-      case NO_IPV4_ADDRESS -> "Aerospike needs an IPv4 or dual-stack Kubernetes cluster.";
+      case REJECTED_BY_AEROSPIKE,
+          IMAGE_PULL_FAILED,
+          OOM_KILLED,
+          MOUNT_FAILED,
+          CONTAINER_CRASHED,
+          POD_NOT_STARTED,
+          POD_NOT_CREATED ->
+          sentence(Reason.of(reason.text()).orElseThrow().action());
+      case NO_IPV4_ADDRESS -> "Use an IPv4 or dual-stack Kubernetes cluster.";
       case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
       case STORE_ACCESS_DENIED ->
           "Correct the credentials, the bucket's permissions or the ownership of the volume.";

@@ -1,81 +1,93 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.EvictionChecks;
-import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
+import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DynamicConfigRollout;
-import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import io.acko.domain.status.ScaleDownRollback;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Creates the events of rolling restarts, scale-downs and dynamic configuration rollbacks. */
-final class RolloutEvents {
-
+public final class RolloutEvents {
   /** Reasons that occur in every rollout, or that have an event of their own. */
-  private static final Set<String> NOT_A_DEFERRAL =
+  private static final Set<Reason> NOT_A_DEFERRAL =
       Set.of(
-          SafetyCheck.UPDATED_PODS_READY.reason(),
-          SafetyCheck.GENERATION_OBSERVED.reason(),
-          SafetyCheck.STATEFULSETS_OBSERVED.reason(),
-          EvictionChecks.REASON,
-          BlockedDisruption.RESTART_FAILED);
+          Reason.UPDATED_POD_NOT_READY,
+          Reason.GENERATION_NOT_OBSERVED,
+          Reason.STATEFUL_SET_NOT_OBSERVED,
+          Reason.EVICTION_WOULD_LOSE_DATA,
+          Reason.RESTART_FAILED);
 
   private RolloutEvents() {}
 
-  /** Returns the events for the transition between two statuses. */
+  /** Returns the event for the first pod of a rolling restart. */
+  public static Optional<ClusterEvent> started(StatusInput input, ClusterStatus after) {
+    if (restartOnlyIn(after, input.before()).isEmpty()) {
+      return Optional.empty();
+    }
+    String downtime =
+        RestartDowntime.describe(input.observed().resource(), input.operatorState().disruption())
+            .map(text -> ". " + text)
+            .orElse("");
+    return MilestoneTracker.startedRestart(input)
+        .map(reason -> "Rolling restart started: " + reason.text() + downtime)
+        .map(
+            text ->
+                EventFactory.transition(
+                    Severity.NORMAL, "RollingRestartStarted", text, input.before()));
+  }
+
+  /** Returns the warnings that a restart can bring deleted records back. */
+  public static List<ClusterEvent> deletedRecords(ObservedCluster observed, ClusterStatus after) {
+    ClusterStatus before = observed.resource().status();
+    List<ClusterEvent> events = new ArrayList<>(RefillEvents.skipped(observed, after));
+    restartOnlyIn(after, before)
+        .map(_ -> DeletedRecords.reported(observed, after.operatorState().operation()))
+        .filter(namespaces -> !namespaces.isEmpty())
+        .map(
+            namespaces ->
+                "This restart can bring back deleted, truncated or evicted records of namespace %s. To prevent that in later restarts, %s"
+                    .formatted(String.join(", ", namespaces), DeletedRecords.REMEDY))
+        .map(
+            text ->
+                EventFactory.transition(Severity.WARNING, "DeletedRecordsMayReturn", text, before))
+        .ifPresent(events::add);
+    return events;
+  }
+
+  /** Returns the other events for the transition between two statuses. */
   static List<ClusterEvent> of(ClusterStatus before, ClusterStatus after) {
     List<ClusterEvent> events = new ArrayList<>(RefillEvents.of(before, after).stream().toList());
-    EventFactory.becameTrue(before, after, ConditionType.RESTARTING)
-        .ifPresent(
-            restarting ->
-                events.add(
-                    EventFactory.transition(
-                        Severity.NORMAL,
-                        EventFactory.RESTART_STARTED,
-                        restarting.message(),
-                        before)));
-    EventFactory.becameTrue(after, before, ConditionType.RESTARTING)
-        .ifPresent(
-            ended ->
-                events.add(
-                    new ClusterEvent(
-                        Severity.NORMAL,
-                        "RollingRestartCompleted",
-                        "Rolling restart completed",
-                        "restarted/" + ended.lastTransitionTime())));
-    deferralReason(after)
-        .filter(reason -> !deferralReason(before).equals(Optional.of(reason)))
-        .ifPresent(
-            reason ->
-                events.add(
-                    EventFactory.transition(
-                        Severity.WARNING,
-                        reason,
-                        after
-                            .condition(ConditionType.DISRUPTION_BLOCKED)
-                            .map(Condition::message)
-                            .orElse(""),
-                        before)));
-    after
-        .operatorState()
-        .possibleDataLoss()
-        .filter(loss -> isNew(loss, before))
-        .ifPresent(
-            loss ->
-                events.add(
-                    EventFactory.transition(
-                        Severity.WARNING,
-                        DataRisk.RECORDS_MAY_BE_LOST,
-                        DataRisk.describe(loss),
-                        before)));
+    restartOnlyIn(before, after)
+        .map(
+            start ->
+                new ClusterEvent(
+                    Severity.NORMAL,
+                    "RollingRestartCompleted",
+                    "Rolling restart completed",
+                    "restarted/" + start))
+        .ifPresent(events::add);
+    Optional<String> deferral = deferralReason(after);
+    if (deferral.isPresent() && !deferral.equals(deferralReason(before))) {
+      blocked(after)
+          .filter(wait -> !wait.needsPerson())
+          .map(
+              wait ->
+                  EventFactory.transition(Severity.NORMAL, deferral.get(), wait.message(), before))
+          .ifPresent(events::add);
+    }
     if (isRollingBack(after) && !isRollingBack(before)) {
       events.add(
           EventFactory.transition(
@@ -83,6 +95,10 @@ final class RolloutEvents {
               "DynamicConfigRollback",
               "Restoring the previous configuration values, because set-config failed or the spec changed before all nodes had the new values",
               before));
+    }
+    Optional<ScaleDownRollback> rollback = after.operatorState().disruption().scaleDownRollback();
+    if (!rollback.equals(before.operatorState().disruption().scaleDownRollback())) {
+      rollback.map(RolloutEvents::rolledBack).ifPresent(events::add);
     }
     return events;
   }
@@ -97,34 +113,40 @@ final class RolloutEvents {
     DisruptionState state = status.operatorState().disruption();
     boolean recovering =
         !state.journal().active().isEmpty()
-            || (status.trueCondition(ConditionType.RESTARTING).isPresent()
-                && !state.lostNodes().isEmpty());
-    boolean blocked =
-        status
-            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(condition -> !NOT_A_DEFERRAL.contains(condition.reason()))
-            .isPresent();
-    if (!blocked || recovering || status.operatorState().dynamicConfig().isPresent()) {
+            || (status.milestones().restartStart().isPresent() && !state.lostNodes().isEmpty());
+    if (blocked(status).isEmpty()
+        || recovering
+        || status.operatorState().dynamicConfig().isPresent()) {
       return Optional.empty();
     }
-    return status
-        .phase()
-        .filter(
-            phase -> phase == ClusterPhase.ROLLING_RESTART || phase == ClusterPhase.SCALING_DOWN)
-        .map(
-            phase ->
-                phase == ClusterPhase.ROLLING_RESTART
-                    ? "RollingRestartDeferred"
-                    : "ScaleDownDeferred");
+    return switch (status.phase().orElse(ClusterPhase.IN_PROGRESS)) {
+      case ROLLING_RESTART -> Optional.of("RollingRestartDeferred");
+      case SCALING_DOWN -> Optional.of("ScaleDownDeferred");
+      default -> Optional.empty();
+    };
   }
 
-  private static boolean isNew(PossibleDataLoss loss, ClusterStatus before) {
-    return before
-        .operatorState()
-        .possibleDataLoss()
-        .map(PossibleDataLoss::time)
-        .filter(loss.time()::equals)
-        .isEmpty();
+  private static Optional<Problem> blocked(ClusterStatus status) {
+    return status.problems().stream()
+        .filter(problem -> problem.condition() == ConditionType.DISRUPTION_BLOCKED)
+        .filter(problem -> !NOT_A_DEFERRAL.contains(problem.reason()))
+        .findFirst();
+  }
+
+  private static Optional<Instant> restartOnlyIn(ClusterStatus status, ClusterStatus other) {
+    return status
+        .milestones()
+        .restartStart()
+        .filter(_ -> other.milestones().restartStart().isEmpty());
+  }
+
+  private static ClusterEvent rolledBack(ScaleDownRollback rollback) {
+    return new ClusterEvent(
+        Severity.WARNING,
+        Reason.SCALE_DOWN_ROLLED_BACK.text(),
+        "%s is scaled up again, because records are missing: %s. A pod that returns with its PVC can bring back deleted records; delete them again, then run acko restart --refill"
+            .formatted(rollback.statefulSet(), rollback.missing()),
+        "undone/" + rollback.generation() + "/" + rollback.replicas());
   }
 
   private static boolean isRollingBack(ClusterStatus status) {

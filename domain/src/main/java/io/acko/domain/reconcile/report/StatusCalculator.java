@@ -1,17 +1,16 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.breaker.BreakerClosedState;
-import io.acko.domain.breaker.BreakerHalfOpenState;
-import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
@@ -21,6 +20,7 @@ import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -59,10 +59,10 @@ public final class StatusCalculator {
   public ClusterStatus calculate(StatusInput input) {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
-    ClusterHealth health = ClusterHealth.of(input.inEffect(), resource.spec());
+    ClusterHealth health = ClusterHealth.of(input.inEffect(), resource.spec(), input.now());
     SortedMap<String, Member> members = MemberTracker.of(input);
-    MissingMembers missing = MissingMembers.of(members);
-    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, missing);
+    List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
+    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);
     // The spec counts as applied during a bootstrap, because the update rules protect its data.
     boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
     PhaseCalculator phase = ofSpec.withBootstrap(input);
@@ -78,7 +78,7 @@ public final class StatusCalculator {
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
-            .conditions(ConditionCalculator.of(input, health, missing, phase, applied))
+            .milestones(MilestoneTracker.of(input, health, phase.isReady(input, health)))
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())
@@ -91,7 +91,7 @@ public final class StatusCalculator {
             .migration(migration)
             .progress(ProgressCalculator.of(input, health, ofSpec.phase(), migration))
             .failedReconcileCount(input.breaker().state().failures())
-            .lastReconcileError(TextTruncation.truncate(lastError(input), ERROR_BYTES))
+            .lastReconcileError(TextTruncation.truncate(input.breaker().message(), ERROR_BYTES))
             .breaker(input.breaker())
             .members(members)
             .pendingRestartPods(health.outdated())
@@ -102,9 +102,17 @@ public final class StatusCalculator {
             .namespaces(health.namespaces())
             .lastBackup(lastBackup(input.observed()))
             .build();
-    return next.equals(before)
-        ? before
-        : next.withLastReconcileTime(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)));
+    next = next.toBuilder().problems(ProblemFinder.find(input, health, pods, next)).build();
+    next = next.toBuilder().conditions(ConditionCalculator.of(input, health, phase, next)).build();
+    if (next.equals(before)) {
+      return before;
+    }
+    // The status is written anyway, so the current record counts cost nothing.
+    return next.toBuilder()
+        .namespaces(
+            NamespaceStatusCalculator.of(input.inEffect(), before.namespaces(), /* exact= */ true))
+        .lastReconcileTime(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)))
+        .build();
   }
 
   /**
@@ -145,6 +153,7 @@ public final class StatusCalculator {
                     .phase(Optional.of(ClusterPhase.DELETING))
                     .phaseReason(first.message())
                     .progress(Optional.empty())
+                    .problems(Stream.of(first.problem()).filter(Problem::needsPerson).toList())
                     .build())
         .filter(next -> !next.equals(before))
         .map(next -> next.withLastReconcileTime(Optional.of(now.truncatedTo(ChronoUnit.SECONDS))));
@@ -201,20 +210,12 @@ public final class StatusCalculator {
         status.phase(),
         status.conditionList().stream().map(one -> List.of(one.type(), one.status())).toList(),
         RolloutEvents.deferralReason(status),
-        status
-            .condition(ConditionType.DATA_AT_RISK)
-            .map(Condition::reason)
-            .filter(DataRisk.FOREIGN_NODE::equals),
-        status.namespaces().entrySet().stream()
-            .filter(one -> one.getValue().stopWrites().or(one.getValue()::warning).isPresent())
-            .map(
-                one ->
-                    List.of(
-                        one.getKey(),
-                        one.getValue().stopWrites().isPresent(),
-                        one.getValue().warning().isPresent()))
+        status.problems().stream()
+            .filter(Problem::needsPerson)
+            .map(problem -> List.of(problem.reason(), problem.severity(), problem.subject()))
             .toList(),
-        MissingMembers.of(status.members()),
+        status.members().values().stream().filter(Member::isMissing).toList(),
+        status.milestones(),
         status.breaker(),
         status.observedGeneration(),
         status.lastReconcileError(),
@@ -225,9 +226,23 @@ public final class StatusCalculator {
         status.acceptedSpec());
   }
 
-  /** Returns when a blocked or running disruption becomes overdue. */
-  public static Optional<Instant> overdueAt(ClusterStatus status) {
-    return BlockedDisruption.overdueAt(status);
+  /** Returns when time alone next turns a wait into a problem that needs a person. */
+  public static Optional<Instant> nextChange(StatusInput input, ClusterStatus status) {
+    Stream<Instant> pods =
+        status.problems().stream()
+            .filter(
+                problem -> problem.condition() == ConditionType.DEGRADED && !problem.needsPerson())
+            .flatMap(
+                problem ->
+                    input
+                        .observed()
+                        .pod(problem.subject())
+                        .flatMap(ObservedPod::creationTime)
+                        .stream())
+            .map(created -> created.plus(PendingPods.NORMAL_WAIT));
+    return Stream.concat(pods, ChangeProblems.overdueAt(status, status.operatorState()).stream())
+        .filter(input.now()::isBefore)
+        .min(Instant::compareTo);
   }
 
   private static Optional<MigrationStatus> migration(
@@ -280,13 +295,5 @@ public final class StatusCalculator {
 
   private static int length(JsonObject copy) {
     return JsonPrinter.print(copy).length();
-  }
-
-  private static String lastError(StatusInput input) {
-    return switch (input.breaker().state()) {
-      case BreakerClosedState closed -> closed.message();
-      case BreakerOpenState open -> open.message();
-      case BreakerHalfOpenState(BreakerOpenState opened) -> opened.message();
-    };
   }
 }

@@ -6,8 +6,11 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +34,7 @@ public record StatusInput(
     ReconcileMode mode,
     boolean changedObjects,
     boolean removedPod,
-    Optional<String> protectionFailure,
+    Optional<Problem> protectionFailure,
     CircuitBreaker breaker,
     PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,
@@ -39,6 +42,23 @@ public record StatusInput(
     Instant now) {
   public StatusInput {
     warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the stored status. */
+  ClusterStatus before() {
+    return observed.resource().status();
+  }
+
+  /** Returns the first thing that the spec or the deletion waits for. */
+  Optional<Problem> firstWait() {
+    List<WaitReason> waits =
+        switch (mode) {
+          case ReconcileMode.Active active -> active.waits();
+          case ReconcileMode.Deleting deleting -> deleting.waits();
+          case ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _, ReconcileMode.Invalid _ ->
+              List.of();
+        };
+    return waits.stream().findFirst().map(WaitReason::problem);
   }
 
   SafetyContext safety() {

@@ -7,6 +7,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.UnwatchedResourceQuery;
@@ -14,10 +15,13 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,7 +30,8 @@ import java.util.stream.Stream;
  * Explains why pods do not run, naming the object and the cause.
  *
  * <p>Kubernetes reports some causes only in Events. They are read for one pod per StatefulSet, and
- * only while that pod is missing or has no IP address, so a running cluster causes no requests.
+ * only while that pod is missing, was killed or has no IP address, so a running cluster causes no
+ * requests.
  */
 public final class PendingPods {
 
@@ -36,13 +41,13 @@ public final class PendingPods {
   /** Scheduler messages that refer to a PVC without naming it or the cause. */
   private static final Pattern UNBOUND = Pattern.compile("PersistentVolumeClaims|VolumeBinding");
 
+  /** A pod often waits for a moment, so only a longer wait needs a person. */
+  public static final Duration NORMAL_WAIT = Duration.ofMinutes(1);
+
   private static final String ERROR = " failed error: ";
 
   private final ObservedCluster observed;
   private final RackTopology topology;
-
-  /** Why one pod does not run. */
-  public record Cause(String pod, String text) {}
 
   public PendingPods(ObservedCluster observed) {
     this.observed = observed;
@@ -73,7 +78,7 @@ public final class PendingPods {
           .flatMap(name -> observed.pod(name).stream())
           .flatMap(
               pod ->
-                  pod.isCreating()
+                  pod.isCreating() || wasKilled(pod)
                       ? Stream.of(pod.uid())
                       : unboundPvc(set, pod).map(ObservedObject::uid).stream())
           .findFirst()
@@ -93,25 +98,114 @@ public final class PendingPods {
     return !addTo(UnwatchedResourceQuery.NOTHING).isEmpty();
   }
 
-  /** Returns the known causes. A pod that is starting normally has none. */
-  public List<Cause> causes() {
-    TreeMap<String, String> causes = new TreeMap<>();
-    observed
-        .pods()
-        .forEach(
-            pod -> pod.problem().ifPresent(text -> causes.put(pod.name(), withRemedy(pod, text))));
-    observed.pods().forEach(pod -> unreadNode(pod).ifPresent(text -> causes.put(pod.name(), text)));
-    for (RackStatefulSet set : topology.statefulSets()) {
-      nextToCreate(set)
-          .ifPresent(name -> notCreated(set, name).ifPresent(text -> causes.put(name, text)));
-      set.pods().stream()
-          .flatMap(name -> observed.pod(name).stream())
-          .forEach(pod -> notStarted(set, pod).ifPresent(text -> causes.put(pod.name(), text)));
+  /** Returns the known cause for each pod. A pod that is starting normally has none. */
+  public List<Problem> problems(Instant now) {
+    List<Problem> all = new ArrayList<>();
+    for (ObservedPod pod : observed.pods()) {
+      // The node comes first, because the kubelet's and the scheduler's messages are then outdated.
+      NodeOutage.of(observed, pod)
+          .map(outage -> outage.problem(observed))
+          .or(
+              () ->
+                  unreadNode(pod)
+                      .map(text -> problem(Reason.KUBERNETES_NODE_DOWN, pod.name(), text)))
+          .or(() -> hung(pod))
+          .or(() -> failure(pod, now))
+          .or(() -> pending(pod, now))
+          .ifPresent(all::add);
     }
-    // Last, because the kubelet's and the scheduler's messages are outdated or less precise.
-    String namespace = observed.resource().key().namespace();
-    NodeOutage.of(observed).forEach(one -> causes.put(one.pod().name(), one.describe(namespace)));
-    return causes.entrySet().stream().map(one -> new Cause(one.getKey(), one.getValue())).toList();
+    for (RackStatefulSet set : topology.statefulSets()) {
+      nextToCreate(set).flatMap(name -> notCreated(set, name)).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  /** Returns the severity of a wait of this pod, which grows after {@link #NORMAL_WAIT}. */
+  public static Problem.Severity severityOfWait(ObservedPod pod, Instant now) {
+    return pod.terminating()
+            || pod.creationTime().filter(time -> now.isBefore(time.plus(NORMAL_WAIT))).isPresent()
+        ? Problem.Severity.INFO
+        : Problem.Severity.WARNING;
+  }
+
+  private static Problem problem(Reason reason, String pod, String text) {
+    return new Problem(reason, pod, pod + ": " + text);
+  }
+
+  /**
+   * The probe runs inside the pod, so its failure rules out the network, unless the gate is closed.
+   */
+  private Optional<Problem> hung(ObservedPod pod) {
+    boolean hasServed =
+        observed
+            .resource()
+            .status()
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .map(stable -> stable.storage().containers().get(pod.name()))
+            .filter(run -> pod.containers().containerRunId().equals(Optional.of(run)))
+            .isPresent();
+    boolean failsProbe =
+        pod.server() == ServerContainerState.RUNNING
+            && !pod.terminating()
+            && (!pod.readiness().hasGate() || pod.readiness().gateOpen());
+    return hasServed && failsProbe && observed.node(pod.name()).known().isEmpty()
+        ? Optional.of(
+            problem(
+                Reason.SERVER_NOT_RESPONDING,
+                pod.name(),
+                "the server hangs or gets no CPU: it runs on %s, but fails its own probe"
+                    .formatted(pod.nodeName().orElse("its node"))))
+        : Optional.empty();
+  }
+
+  private Optional<Problem> failure(ObservedPod pod, Instant now) {
+    if (wasKilled(pod)
+        && events(pod.uid()).anyMatch(event -> event.message().contains("failed liveness probe"))) {
+      return Optional.of(
+          problem(
+              Reason.LIVENESS_PROBE_FAILED,
+              pod.name(),
+              "the liveness probe failed, so the kubelet restarted the container"));
+    }
+    return pod.problemAt(now)
+        .filter(_ -> !pod.terminating())
+        .filter(found -> !found.container().isEmpty() || found.cause() != Reason.POD_NOT_STARTED)
+        .map(
+            found ->
+                problem(reason(pod, found), pod.name(), kubeletWarning(pod).orElse(found.text())));
+  }
+
+  private Reason reason(ObservedPod pod, PodProblem found) {
+    return found.cause() == Reason.REJECTED_BY_AEROSPIKE
+            && PodFailures.rejection(observed, pod).isEmpty()
+        ? Reason.CONTAINER_CRASHED
+        : found.cause();
+  }
+
+  private static boolean wasKilled(ObservedPod pod) {
+    return !pod.terminating()
+        && pod.containers()
+            .problem()
+            .filter(found -> found.cause() == Reason.CONTAINER_KILLED)
+            .isPresent();
+  }
+
+  private Optional<Problem> pending(ObservedPod pod, Instant now) {
+    String action =
+        pod.awaitsNode() && !topology.isSurplus(pod.name())
+            ? remedy(pod) + ", or relax its requests and constraints"
+            : Reason.POD_PENDING.action();
+    return topology
+        .forPod(pod.name())
+        .flatMap(set -> notStarted(set, pod))
+        .or(pod::problem)
+        .map(
+            text ->
+                problem(Reason.POD_PENDING, pod.name(), text)
+                    .withAction(action)
+                    .withSeverity(severityOfWait(pod, now)));
   }
 
   /** Names the node even if the operator may not read it. */
@@ -126,26 +220,6 @@ public final class PendingPods {
                         why ->
                             "Kubernetes node %s does not report on the pod, and the operator cannot read the Node (%s); check it with: kubectl describe node %s"
                                 .formatted(node, why, node)));
-  }
-
-  private String withRemedy(ObservedPod pod, String problem) {
-    return pod.server() == ServerContainerState.ABSENT
-            && pod.awaitsNode()
-            && !topology.isSurplus(pod.name())
-        ? problem + "; " + remedy(pod)
-        : problem;
-  }
-
-  /** Returns the pods that the API server has refused to create. */
-  List<Cause> rejections() {
-    return topology.statefulSets().stream()
-        .flatMap(
-            set ->
-                nextToCreate(set)
-                    .flatMap(name -> creationError(set, name).map(text -> new Cause(name, text)))
-                    .stream())
-        .filter(cause -> !TEMPORARY.matcher(cause.text()).find())
-        .toList();
   }
 
   /** Returns each pod that is not ready, with the step that it has reached. */
@@ -211,7 +285,24 @@ public final class PendingPods {
     return pod.ready() && !pod.terminating();
   }
 
-  private Optional<String> notCreated(RackStatefulSet set, String name) {
+  private Optional<Problem> notCreated(RackStatefulSet set, String name) {
+    boolean nameTaken =
+        podWithSameName(name)
+            .filter(
+                pod -> !pod.terminating() && !pod.owner().equals(Optional.of(set.object().uid())))
+            .filter(pod -> Leftovers.waitFor(observed.resource(), pod.ref(), pod.body()).isEmpty())
+            .isPresent();
+    Problem.Severity severity = nameTaken ? Problem.Severity.WARNING : Problem.Severity.INFO;
+    return creationError(set, name)
+        .filter(text -> !TEMPORARY.matcher(text).find())
+        .map(text -> problem(Reason.POD_NOT_CREATED, name, text))
+        .or(
+            () ->
+                creationWait(set, name)
+                    .map(text -> problem(Reason.POD_PENDING, name, text).withSeverity(severity)));
+  }
+
+  private Optional<String> creationWait(RackStatefulSet set, String name) {
     return podWithSameName(name)
         .filter(pod -> !pod.owner().equals(Optional.of(set.object().uid())))
         .map(
@@ -259,7 +350,7 @@ public final class PendingPods {
   }
 
   /** Returns the last warning about a pod whose volumes or network are not set up yet. */
-  Optional<String> kubeletWarning(ObservedPod pod) {
+  private Optional<String> kubeletWarning(ObservedPod pod) {
     return ObservedEvent.latest(
             events(pod.uid())
                 .filter(event -> event.warning() && !event.reason().equals("FailedScheduling")))

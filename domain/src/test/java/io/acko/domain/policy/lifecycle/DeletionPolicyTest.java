@@ -56,7 +56,7 @@ class DeletionPolicyTest {
         .isInstanceOfSatisfying(
             PolicyResult.Wait.class,
             hold -> {
-              assertThat(hold.reason().reason()).isEqualTo("DeletionProtected");
+              assertThat(hold.reason().reason().text()).isEqualTo("DeletionProtected");
               assertThat(hold.reason().message()).contains("spec.lifecycle.deletionProtection");
             });
     assertThat(evaluate(dying(kept("false")))).isInstanceOf(PolicyResult.Apply.class);

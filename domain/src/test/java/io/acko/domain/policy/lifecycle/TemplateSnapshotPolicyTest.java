@@ -170,7 +170,7 @@ class TemplateSnapshotPolicyTest {
 
     assertThat(decision.plan().steps()).isEmpty();
     WaitReason wait = ((ReconcileMode.Active) decision.mode()).waits().getFirst();
-    assertThat(wait.reason()).isEqualTo("TemplateUnavailable");
+    assertThat(wait.reason().text()).isEqualTo("TemplateUnavailable");
     assertThat(wait.message()).contains("'small'");
   }
 }

@@ -118,8 +118,8 @@ class MonitoringPolicyTest {
   void reportsMissingCrd() {
     TestCluster cluster = world(ALL, new ObjectLookup.KindUnknown());
     cluster.reconcile();
-    Condition reported = cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow();
-    assertThat(reported.status()).isEqualTo(Status.FALSE);
+    Condition reported = cluster.status().condition(ConditionType.DEGRADED).orElseThrow();
+    assertThat(reported.status()).isEqualTo(Status.TRUE);
     assertThat(reported.reason()).isEqualTo("CRDNotInstalled");
     assertThat(reported.message()).contains("ServiceMonitor", "CRDs");
     assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().status())
@@ -134,8 +134,7 @@ class MonitoringPolicyTest {
     TestCluster then = seeing(cluster, object -> object);
     assertThat(steps(then)).isEmpty();
     then.reconcile();
-    assertThat(then.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().status())
-        .isEqualTo(Status.TRUE);
+    assertThat(then.status().condition(ConditionType.DEGRADED)).isEmpty();
   }
 
   /** Makes the lookups return what the last reconcile wrote. */
@@ -168,8 +167,8 @@ class MonitoringPolicyTest {
                 object.body()));
     assertThat(steps(cluster)).isEmpty();
     cluster.later(Duration.ofSeconds(15)).reconcile();
-    assertThat(cluster.status().condition(ConditionType.MONITORING_ACTIVE).orElseThrow().reason())
-        .isEqualTo("ConflictingOwner");
+    assertThat(cluster.status().condition(ConditionType.DEGRADED).orElseThrow().message())
+        .contains("not owned by this cluster");
   }
 
   @Test

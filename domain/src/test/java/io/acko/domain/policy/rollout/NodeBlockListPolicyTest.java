@@ -139,7 +139,7 @@ class NodeBlockListPolicyTest {
   @Test
   void waitsWithoutEligibleNode() {
     TestCluster cluster = blocking("b").withKubernetesNodes(Set.of("b"), Map.of());
-    assertThat(held(cluster).reason().reason()).isEqualTo("NoEligibleNode");
+    assertThat(held(cluster).reason().reason().text()).isEqualTo("NoEligibleNode");
     assertThat(held(cluster).reason().message()).contains("demo-0-1", "no other Kubernetes node");
   }
 
@@ -149,15 +149,15 @@ class NodeBlockListPolicyTest {
         ClusterSpec.read(
             Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
     TestCluster cluster = blocking(spec, "b").withKubernetesNodes(Set.of("a", "b", "c"), Map.of());
-    assertThat(held(cluster).reason().reason()).isEqualTo("NoEligibleNode");
+    assertThat(held(cluster).reason().reason().text()).isEqualTo("NoEligibleNode");
     cluster.withKubernetesNodes(NODES, Map.of());
-    assertThat(held(cluster).reason().reason()).isEqualTo("ConfirmingStability");
+    assertThat(held(cluster).reason().reason().text()).isEqualTo("ConfirmingStability");
   }
 
   @Test
   void waitsWhileNodeListIsUnknown() {
     TestCluster cluster = blocking("b").withUnwatched(UnwatchedResources.NOT_QUERIED);
-    assertThat(held(cluster).reason().reason()).isEqualTo("NoEligibleNode");
+    assertThat(held(cluster).reason().reason().text()).isEqualTo("NoEligibleNode");
   }
 
   /** The pod would stay Pending or be deleted repeatedly. */

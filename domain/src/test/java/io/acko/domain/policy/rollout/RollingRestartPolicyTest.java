@@ -21,6 +21,7 @@ import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -513,12 +514,12 @@ class RollingRestartPolicyTest {
     cluster.reconcile();
     for (int day = 0; day < 2; day++) {
       cluster.later(Duration.ofDays(1)).reconcile();
-      assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
+      assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isEmpty();
     }
 
     cluster.later(Duration.ofMinutes(31)).reconcile();
 
-    assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isPresent();
   }
 
   private static ClusterSpec with(int size, String more) {
@@ -562,7 +563,7 @@ class RollingRestartPolicyTest {
       reported.addAll(cluster.lastResult().events());
       cluster.later(Duration.ofMinutes(1));
     }
-    assertThat(truth(cluster, ConditionType.DISRUPTION_OVERDUE)).isEqualTo(Status.TRUE);
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isPresent();
     assertThat(reported)
         .extracting(ClusterEvent::reason)
         .containsExactly(
@@ -570,7 +571,7 @@ class RollingRestartPolicyTest {
 
     cluster.joined("5EEE");
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isEmpty();
   }
 
   @Test

@@ -239,6 +239,6 @@ class ReplicationFactorPolicyTest {
     assertThat(new ReplicationFactorPolicy().evaluate(cluster.context()))
         .isInstanceOfSatisfying(
             PolicyResult.Wait.class,
-            wait -> assertThat(wait.reason().reason()).isEqualTo("InsufficientCapacity"));
+            wait -> assertThat(wait.reason().reason().text()).isEqualTo("InsufficientCapacity"));
   }
 }

@@ -28,9 +28,9 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.AccessAddressResolver;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +139,7 @@ class AccessAddressPolicyTest {
 
     ReconcileDecision decision = cluster.reconcile();
 
-    assertThat(((ReconcileMode.Active) decision.mode()).waits().getFirst().reason())
+    assertThat(((ReconcileMode.Active) decision.mode()).waits().getFirst().reason().text())
         .isEqualTo("SpecWouldLoseData");
     assertThat(decision.plan().steps())
         .first()
@@ -163,8 +163,8 @@ class AccessAddressPolicyTest {
     TestCluster cluster = waiting(EXTERNAL).hosted(POD, host(Optional.empty(), Map.of()));
 
     assertThat(reported(cluster)).isEmpty();
-    assertThat(known(cluster).status()).isEqualTo(Status.FALSE);
-    assertThat(known(cluster).reason()).isEqualTo("AddressUnknown");
+
+    assertThat(known(cluster).reason().text()).isEqualTo("AddressUnknown");
     assertThat(known(cluster).message()).contains(POD, "Kubernetes node n1 has no ExternalIP");
   }
 
@@ -247,16 +247,16 @@ class AccessAddressPolicyTest {
     cluster.withObject(service("{spec: {ports: [{name: service, port: 3000, nodePort: 31234}]}}"));
 
     assertThat(reported(cluster)).isEmpty();
-    Condition condition = known(cluster);
-    assertThat(condition.reason()).isEqualTo("AddressChanged");
-    assertThat(condition.message()).contains("31000", "31234");
+    Problem problem = known(cluster);
+    assertThat(problem.reason().text()).isEqualTo("AddressChanged");
+    assertThat(problem.message()).contains("31000", "31234");
   }
 
   @Test
   void removesConditionWhenNoLongerNeeded() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.reconcile();
-    assertThat(cluster.status().condition(ConditionType.ADDRESSES_RESOLVED)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DEGRADED)).isEmpty();
   }
 
   @Test
@@ -356,9 +356,9 @@ class AccessAddressPolicyTest {
         .toList();
   }
 
-  private static Condition known(TestCluster cluster) {
+  private static Problem known(TestCluster cluster) {
     cluster.reconcile();
-    return cluster.status().condition(ConditionType.ADDRESSES_RESOLVED).orElseThrow();
+    return cluster.status().problem(Category.OTHER).orElseThrow();
   }
 
   private static String request(String type, String via) {

@@ -98,7 +98,7 @@ class ServerRejectionPolicyTest {
     reconcile(3);
 
     assertThat(condition(ConditionType.STALLED)).isEmpty();
-    assertThat(condition(ConditionType.POD_FAILED).map(Condition::reason))
+    assertThat(condition(ConditionType.DEGRADED).map(Condition::reason))
         .hasValue("ContainerCrashed");
   }
 

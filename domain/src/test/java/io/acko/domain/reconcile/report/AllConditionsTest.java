@@ -22,7 +22,6 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -33,6 +32,7 @@ import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigRollout.Stage;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -55,19 +55,14 @@ class AllConditionsTest {
 
   private static final Set<ConditionType> ABSENT_UNLESS_TRUE =
       Set.of(
-          ConditionType.MEMBER_MISSING,
+          ConditionType.DEGRADED,
           ConditionType.STOP_WRITES,
-          ConditionType.CAPACITY_LOW,
           ConditionType.STALLED,
           ConditionType.SPEC_WARNINGS,
           ConditionType.DYNAMIC_CONFIG_DEGRADED,
           ConditionType.REVISION_PENDING,
-          ConditionType.RESTARTING,
           ConditionType.DISRUPTION_BLOCKED,
-          ConditionType.DISRUPTION_OVERDUE,
-          ConditionType.POD_FAILED,
-          ConditionType.DATA_AT_RISK,
-          ConditionType.PROTECTION_DEGRADED);
+          ConditionType.DATA_AT_RISK);
 
   /** A cluster setup and the condition that it must produce. */
   private record Case(
@@ -101,9 +96,9 @@ class AllConditionsTest {
         };
     return List.of(
         whenTrue(
-            ConditionType.POD_FAILED,
+            ConditionType.DEGRADED,
             "OOMKilled",
-            "Pod demo-0-1: OOMKilled: agent",
+            "demo-0-1: OOMKilled: agent",
             cluster -> {
               cluster
                   .pod("demo-0-1")
@@ -166,7 +161,7 @@ class AllConditionsTest {
         whenTrue(
             ConditionType.DATA_AT_RISK,
             "RecordsUnavailable",
-            "demo-0-1, demo-0-2. Some records may be unavailable",
+            "no replica outside demo-0-1, demo-0-2",
             cluster -> lost(lost(cluster), "demo-0-1")),
         whenTrue(
             ConditionType.DATA_AT_RISK,
@@ -179,15 +174,7 @@ class AllConditionsTest {
             "still migrating",
             cluster -> migrating(changed(cluster))),
         whenTrue(
-            ConditionType.NETWORK_POLICY_APPLIED,
-            "Applied",
-            "NetworkPolicy/demo-netpol",
-            cluster -> {
-              cluster.withSpec(withNetworkPolicy(cluster)).reconcile();
-              return cluster;
-            }),
-        whenFalse(
-            ConditionType.NETWORK_POLICY_APPLIED,
+            ConditionType.DEGRADED,
             "CRDNotInstalled",
             "CiliumNetworkPolicy",
             cluster ->
@@ -200,16 +187,11 @@ class AllConditionsTest {
             "spec.paused",
             AllConditionsTest::paused),
         whenFalse(ConditionType.RECONCILIATION_PAUSED, "NotPaused", "not paused", lastStable),
-        whenFalse(
-            ConditionType.MONITORING_ACTIVE,
+        whenTrue(
+            ConditionType.DEGRADED,
             "CRDNotInstalled",
             "CRD for ServiceMonitor is not installed",
             cluster -> monitored(cluster, new ObjectLookup.KindUnknown())),
-        whenTrue(
-            ConditionType.MONITORING_ACTIVE,
-            "ResourcesCreated",
-            "Prometheus",
-            cluster -> monitored(cluster, new ObjectLookup.Found(serviceMonitor()))),
         whenTrue(ConditionType.RECONCILE_HEALTHY, "ReconcileSucceeded", "", lastStable),
         whenFalse(
             ConditionType.RECONCILE_HEALTHY,
@@ -222,10 +204,6 @@ class AllConditionsTest {
             "PermanentError",
             "kubectl annotate",
             AllConditionsTest::enterprise));
-  }
-
-  private static ClusterSpec withNetworkPolicy(TestCluster cluster) {
-    return with(cluster, "{networkPolicyConfig: {enabled: true}}");
   }
 
   private static ClusterSpec with(TestCluster cluster, String more) {
@@ -241,16 +219,6 @@ class AllConditionsTest {
         .withSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(monitoring)))
         .withUnwatched(
             new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
-  }
-
-  private static ObservedObject serviceMonitor() {
-    return new ObservedObject(
-        new ObjectNames(Clusters.KEY).serviceMonitor(),
-        new Uid("monitor"),
-        new ResourceVersion("7"),
-        Optional.of(Clusters.UID),
-        false,
-        JsonObject.EMPTY);
   }
 
   @ParameterizedTest
@@ -276,21 +244,16 @@ class AllConditionsTest {
     Set<ConditionType> covered = of(Status.TRUE);
     covered.addAll(
         List.of(
-            ConditionType.DISRUPTION_OVERDUE,
             ConditionType.STOP_WRITES, // See CapacityConditionTest.
-            ConditionType.CAPACITY_LOW,
-            ConditionType.MEMBER_MISSING, // See MissingMemberTest.
             ConditionType.REVISION_PENDING,
-            ConditionType.RESTARTING, // See RolloutEventsTest.
-            ConditionType.PROTECTION_DEGRADED, // See ProtectionTest.
-            ConditionType.ACL_SYNCED, // Never true.
-            ConditionType.ADDRESSES_RESOLVED));
-    assertThat(covered).containsExactlyInAnyOrder(ConditionType.values());
+            ConditionType.ACL_SYNCED)); // Never true.
+    assertThat(covered)
+        .containsExactlyInAnyOrder(ConditionType.values())
+        .hasSizeLessThanOrEqualTo(18);
     assertThat(of(Status.FALSE))
         .containsAll(
             Arrays.stream(ConditionType.values())
                 .filter(type -> !ABSENT_UNLESS_TRUE.contains(type))
-                .filter(type -> type != ConditionType.ADDRESSES_RESOLVED)
                 .toList());
   }
 
@@ -401,10 +364,9 @@ class AllConditionsTest {
     TestCluster cluster = migrating(changed(TestCluster.stable(3)));
     cluster.reconcile();
     cluster.later(Duration.ofMinutes(29)).reconcile();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_OVERDUE)).isEmpty();
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isEmpty();
     cluster.later(Duration.ofMinutes(2)).reconcile();
-    assertThat(condition(cluster.status(), ConditionType.DISRUPTION_OVERDUE).status())
-        .isEqualTo(Status.TRUE);
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE)).isPresent();
     assertThat(condition(cluster.status(), ConditionType.DISRUPTION_BLOCKED).status())
         .isEqualTo(Status.TRUE);
   }

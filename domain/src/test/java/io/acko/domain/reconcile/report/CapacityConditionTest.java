@@ -87,7 +87,7 @@ class CapacityConditionTest {
     ClusterStatus first = cluster.status();
     List.of(46, 48, 44, 47).forEach(used -> report("data_used_pct=" + used));
 
-    assertThat(reason(ConditionType.CAPACITY_LOW)).contains("NoRoomForNodeLoss");
+    assertThat(reason(ConditionType.DEGRADED)).contains("NoRoomForNodeLoss");
     assertThat(reason(ConditionType.READY)).isPresent();
     assertThat(cluster.status()).isEqualTo(first);
     report("data_used_pct=40");
@@ -99,15 +99,15 @@ class CapacityConditionTest {
   void clusterWithAllDataOnEveryNodeIsWarnedOnlyWhenNearlyFull(int size) {
     cluster = TestCluster.stable(size);
     report("data_used_pct=55");
-    assertThat(reason(ConditionType.CAPACITY_LOW)).isEmpty();
+    assertThat(reason(ConditionType.DEGRADED)).isEmpty();
     report("data_used_pct=57");
-    assertThat(reason(ConditionType.CAPACITY_LOW)).contains("NearlyFull");
+    assertThat(reason(ConditionType.DEGRADED)).contains("NearlyFull");
   }
 
   @Test
   void cacheAtItsEvictionThresholdIsNotWarned() {
     report("data_used_pct=61 storage-engine.evict-used-pct=60 nsup-period=120");
 
-    assertThat(reason(ConditionType.CAPACITY_LOW)).isEmpty();
+    assertThat(reason(ConditionType.DEGRADED)).isEmpty();
   }
 }

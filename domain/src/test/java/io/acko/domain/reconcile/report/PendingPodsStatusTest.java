@@ -22,6 +22,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ class PendingPodsStatusTest {
 
     assertThat(cluster.status().phaseReason()).startsWith("Paused").hasSize(256);
     assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().message())
-        .endsWith(error);
+        .contains(error);
     assertThat(cluster.lastResult().events())
         .extracting(ClusterEvent::reason)
         .contains("PodFailed");
@@ -66,7 +67,7 @@ class PendingPodsStatusTest {
 
     assertThat(cluster.status().phaseReason())
         .contains(POD + " has not been created by StatefulSet demo-0");
-    assertThat(cluster.status().condition(ConditionType.POD_FAILED)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DEGRADED)).isEmpty();
   }
 
   @Test
@@ -74,7 +75,7 @@ class PendingPodsStatusTest {
     reconcileWithoutPod(event("FailedCreate", CREATE + "failed error: pvc d is being deleted", 5));
 
     assertThat(cluster.status().phaseReason()).contains("pvc d is being deleted");
-    assertThat(cluster.status().condition(ConditionType.POD_FAILED)).isEmpty();
+    assertThat(cluster.status().condition(ConditionType.DEGRADED)).isEmpty();
   }
 
   @Test
@@ -96,10 +97,10 @@ class PendingPodsStatusTest {
     PendingPods pending = new PendingPods(observed);
 
     assertThat(pending.addTo(UnwatchedResourceQuery.NOTHING).eventsOf()).contains(pod.uid());
-    assertThat(pending.causes())
+    assertThat(pending.problems(cluster.now()))
+        .extracting(Problem::message)
         .containsExactly(
-            new PendingPods.Cause(
-                POD, "FailedCreatePodSandBox: failed to setup network for sandbox: no IP left"));
+            POD + ": FailedCreatePodSandBox: failed to setup network for sandbox: no IP left");
   }
 
   @Test
@@ -116,7 +117,7 @@ class PendingPodsStatusTest {
     assertThat(
             RemediationHints.breakerOpen(
                 error, FailureReason.REJECTED_BY_API_SERVER, cluster.now(), Clusters.KEY))
-        .contains("needs an IPv4 or dual-stack Kubernetes cluster");
+        .contains("Use an IPv4 or dual-stack Kubernetes cluster");
   }
 
   private void reconcileWithoutPod(ObservedEvent... events) {

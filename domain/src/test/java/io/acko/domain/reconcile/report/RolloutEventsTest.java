@@ -9,7 +9,6 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +26,11 @@ class RolloutEventsTest {
   void rollingRestartEmitsOneStartAndOneCompletion() {
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     reconcile(4);
-    assertThat(cluster.status().trueCondition(ConditionType.RESTARTING)).isPresent();
+    assertThat(cluster.status().milestones().restartStart()).isPresent();
     reconcile(40);
 
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(cluster.status().condition(ConditionType.RESTARTING)).isEmpty();
+    assertThat(cluster.status().milestones().restartStart()).isEmpty();
     assertThat(reasons)
         .contains("PDBUpdated")
         .filteredOn(reason -> reason.contains("Restart"))
@@ -69,7 +68,7 @@ class RolloutEventsTest {
     cluster.joined("5EEE");
     reconcile(60);
 
-    assertThat(cluster.status().condition(ConditionType.RESTARTING)).isEmpty();
+    assertThat(cluster.status().milestones().restartStart()).isEmpty();
     assertThat(reasons)
         .filteredOn(reason -> reason.contains("Restart") && !reason.endsWith("Deferred"))
         .containsExactly(

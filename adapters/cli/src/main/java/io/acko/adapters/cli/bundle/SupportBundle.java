@@ -55,7 +55,8 @@ public record SupportBundle(
     Map<String, String> files = new TreeMap<>();
     files.put("README.txt", about());
     files.put("resource.json", json(report.object()));
-    files.put("status.txt", page(out -> new StatusPrinter(report, at).print(out)));
+    files.put(
+        "status.txt", page(out -> new StatusPrinter(report, at, /* wide= */ true).print(out)));
     files.put("status.json", json(StatusDocument.of(report)));
     files.put("backups.json", json(document(report.backups().known().map(JsonArray::of))));
     files.put("breaker.json", json(report.object().map("status").map("circuitBreaker")));

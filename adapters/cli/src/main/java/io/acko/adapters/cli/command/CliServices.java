@@ -13,6 +13,9 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The use cases that a command can run over one connection to an API server.
@@ -37,8 +40,12 @@ public record CliServices(
   /** Reads what belongs to a stored cluster. */
   ClusterReport report(ClusterKey key, JsonObject object) {
     Uid uid = new Uid(object.text("metadata", "uid").orElse(""));
-    return new ClusterReport(
-        object, reader.events(key, uid), backupResources(key), reader.podNodes(key));
+    Reading<Map<String, String>> nodes = reader.podNodes(key);
+    Map<String, String> zones = new TreeMap<>();
+    for (String node : Set.copyOf(nodes.known().orElse(Map.of()).values())) {
+      reader.zone(node).ifPresent(zone -> zones.put(node, zone));
+    }
+    return new ClusterReport(object, reader.events(key, uid), backupResources(key), nodes, zones);
   }
 
   /** Returns all backups, restores and schedules of a cluster. */

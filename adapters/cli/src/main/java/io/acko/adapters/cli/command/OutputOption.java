@@ -6,16 +6,22 @@ import picocli.CommandLine.Option;
 final class OutputOption {
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "text|json",
-      description = "Output format (default: text).")
+      paramLabel = "text|wide|json",
+      description =
+          "Output format (default: text). For acko status, wide adds hashes, node IDs, conditions and events.")
   private Format format = Format.TEXT;
 
   boolean isJson() {
     return format == Format.JSON;
   }
 
+  boolean isWide() {
+    return format == Format.WIDE;
+  }
+
   enum Format {
     TEXT,
+    WIDE,
     JSON
   }
 }

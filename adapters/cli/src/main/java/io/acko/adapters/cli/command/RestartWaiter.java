@@ -5,15 +5,14 @@ import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.domain.breaker.BreakerOpenState;
-import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -108,17 +107,18 @@ final class RestartWaiter {
 
   /** Migrations, a backup and a closed maintenance window end without the user's help. */
   private Optional<Result> blocked(ClusterStatus status, Duration elapsed) {
-    Optional<Condition> blocked =
+    Optional<Problem> blocked =
         status
-            .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-            .filter(one -> !SafetyCheck.isExpectedWait(one.reason()))
+            .problem(Category.BLOCKED)
+            .or(() -> status.problem(Category.WAITING))
+            .or(() -> status.problem(Category.DYNAMIC_CONFIG))
             .filter(_ -> status.migration().filter(MigrationStatus::inProgress).isEmpty());
     if (blocked.isEmpty()) {
       lastUnblocked = elapsed;
     }
     return blocked
         .filter(_ -> elapsed.minus(lastUnblocked).compareTo(BLOCKED_AFTER) >= 0)
-        .map(one -> unfinished(BLOCKED, "is blocked (" + one.reason() + ")", one.message()));
+        .map(one -> unfinished(BLOCKED, "is blocked (" + one.reason().text() + ")", one.message()));
   }
 
   private static Result unfinished(int exitCode, String what, String why) {

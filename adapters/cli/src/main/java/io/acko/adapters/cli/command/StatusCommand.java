@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints the status and recent events of a cluster. */
+/** Prints the problems, the data and the pods of a cluster. */
 @Command(
     name = "status",
-    description = "Show the status and recent events of a cluster.",
+    description = "Show the problems, the data and the pods of a cluster.",
     mixinStandardHelpOptions = true)
 public final class StatusCommand implements Callable<Integer> {
   private final CliEnvironment env;
@@ -82,7 +82,8 @@ public final class StatusCommand implements Callable<Integer> {
       out.println(PrettyJson.write(StatusDocument.of(report)));
       out.flush();
     } else {
-      new StatusPrinter(report, env.time().now()).print(new TextWriter(out, env.columns()));
+      new StatusPrinter(report, env.time().now(), output.isWide())
+          .print(new TextWriter(out, env.columns()));
     }
   }
 }

@@ -1,37 +1,41 @@
 package io.acko.adapters.cli.explain;
 
-import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The descriptions of condition types, phases and reasons, loaded from properties files. */
+/**
+ * The descriptions of condition types, phases and reasons, from {@link Reason} and from properties
+ * files.
+ */
 final class StatusGlossary {
   private final Properties meanings = new Properties();
   private final SortedMap<String, String> kinds = new TreeMap<>();
 
   StatusGlossary() {
-    read("words.properties", "a reason why a change is waiting");
+    read("conditions.properties", "a condition");
     read("reasons.properties", "a condition reason");
     read("failures.properties", "a reason why a reconcile failed");
     read("phases.properties", "a phase");
-    Arrays.stream(SafetyCheck.values())
-        .forEach(rule -> kinds.put(rule.reason(), "a reason why a disruption is blocked"));
-    Arrays.stream(BreakerOpenCause.values())
-        .forEach(cause -> kinds.put(cause.text(), "a reason why the circuit breaker is open"));
-    Arrays.stream(ConditionType.values()).forEach(type -> kinds.put(type.text(), "a condition"));
+    for (Reason reason : Reason.values()) {
+      kinds.putIfAbsent(
+          reason.text(),
+          "a problem of severity %s, in the condition %s"
+              .formatted(
+                  reason.category().severity().text(), reason.category().condition().text()));
+      meanings.putIfAbsent(reason.text() + ".meaning", reason.meaning());
+      meanings.putIfAbsent(reason.text() + ".fix", reason.action());
+    }
   }
 
-  /** Loads a file. {@code kind} applies to the terms that no enum defines. */
+  /** Loads a file. {@code kind} applies to the terms that no earlier file has. */
   private void read(String name, String kind) {
     meanings.putAll(load(name));
     meanings

@@ -13,9 +13,15 @@ import java.util.Map;
  * @param events oldest first
  * @param backups the cluster's backups, restores and schedules
  * @param podNodes the Kubernetes node of each scheduled pod
+ * @param zones the zone of those nodes that have one and could be read
  */
 public record ClusterReport(
     JsonObject object,
     Reading<List<Event>> events,
     Reading<List<JsonObject>> backups,
-    Reading<Map<String, String>> podNodes) {}
+    Reading<Map<String, String>> podNodes,
+    Map<String, String> zones) {
+  public ClusterReport {
+    zones = Map.copyOf(zones);
+  }
+}

@@ -205,7 +205,7 @@ public final class PlanPrinter {
       writer.line("  has nothing to do");
     }
     for (WaitReason one : awaited) {
-      writer.item("  waits  ", one.message() + " [" + one.reason() + "]");
+      writer.item("  waits  ", one.message() + " [" + one.reason().text() + "]");
     }
   }
 

@@ -1,15 +1,15 @@
 package io.acko.adapters.cli.output;
 
-import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Headline;
+import io.acko.domain.status.Reason;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -25,19 +25,6 @@ public final class ProgressPrinter {
   private static final String WRAP_OFF = "\033[?7l";
 
   private static final String WRAP_ON = "\033[?7h";
-
-  /** While one of these conditions is true, no detail of the reason is left out. */
-  private static final List<ConditionType> PROBLEMS =
-      List.of(
-          ConditionType.DISRUPTION_BLOCKED,
-          ConditionType.DISRUPTION_OVERDUE,
-          ConditionType.DATA_AT_RISK,
-          ConditionType.MEMBER_MISSING,
-          ConditionType.POD_FAILED,
-          ConditionType.STOP_WRITES);
-
-  /** The reason of {@code DataAtRisk} in every healthy restart. */
-  private static final String NODE_DOWN_WITH_REPLICA = "NodesLost";
 
   private final PrintWriter out;
   private final boolean terminal;
@@ -62,16 +49,15 @@ public final class ProgressPrinter {
                 .orElse("the operator has not written a status yet"));
   }
 
-  /** Returns the reason of the phase, with a summary for the waits that every restart has. */
+  /** Returns the headline, with a summary for the waits that every restart has. */
   public static String reason(ClusterStatus status) {
+    Headline headline = Headline.of(status);
+    if (!headline.shown().isEmpty()) {
+      return headline.text();
+    }
     String whole = wholeReason(status);
-    List<String> problems =
-        PROBLEMS.stream()
-            .flatMap(type -> status.trueCondition(type).stream())
-            .map(Condition::reason)
-            .filter(reason -> !reason.equals(NODE_DOWN_WITH_REPLICA))
-            .toList();
-    if (problems.equals(List.of(SafetyCheck.GENERATION_OBSERVED.reason()))) {
+    boolean blocked = status.trueCondition(ConditionType.DISRUPTION_BLOCKED).isPresent();
+    if (status.problem(Reason.GENERATION_NOT_OBSERVED).isPresent()) {
       return "Running the safety checks";
     }
     // The checks for the next pod fail as long as the current one is down.
@@ -80,7 +66,7 @@ public final class ProgressPrinter {
         .journal()
         .current()
         .filter(one -> one.type() instanceof DisruptionType.Restart)
-        .filter(_ -> problems.isEmpty() && whole.contains(" is waiting: "))
+        .filter(_ -> !blocked && whole.contains(" is waiting: "))
         .map(one -> String.join(", ", one.pods().keySet()))
         .map(pods -> "Waiting for " + pods + " to become ready and for migrations to finish")
         .orElse(whole);

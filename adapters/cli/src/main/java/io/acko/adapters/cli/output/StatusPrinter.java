@@ -7,18 +7,17 @@ import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
-import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition.Status;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,17 +34,22 @@ public final class StatusPrinter {
   private static final int LABEL_WIDTH = 9;
   private static final int MAX_EVENTS = 8;
   private static final int HASH_LENGTH = 8;
+  private static final int NARROW_COLUMNS = 5;
+  private static final int MAX_HEADLINE = 260;
 
   private final JsonObject metadata;
   private final JsonObject stored;
   private final ClusterStatus status;
   private final ClusterReport report;
   private final Instant now;
+  private final boolean wide;
 
   /**
    * @param now the time that ages are relative to
+   * @param wide whether to add hashes, node IDs, conditions and events
    */
-  public StatusPrinter(ClusterReport report, Instant now) {
+  public StatusPrinter(ClusterReport report, Instant now, boolean wide) {
+    this.wide = wide;
     this.metadata = report.object().map("metadata");
     this.stored = report.object().map("status");
     this.status = StatusMapping.read(stored);
@@ -58,15 +62,12 @@ public final class StatusPrinter {
     header(out);
     breaker(out);
     status.progress().ifPresent(progress -> entry(out, "progress", progress.summary()));
-    status
-        .condition(ConditionType.RECONCILING)
-        .filter(condition -> condition.status() == Status.TRUE)
-        .ifPresent(
-            c ->
-                entry(
-                    out, "activity", c.message() + " (since " + age(c.lastTransitionTime()) + ")"));
+
     if (!stored.isEmpty()) {
-      entry(out, "aerospike", nodes() + status.migration().map(this::migration).orElse(""));
+      entry(
+          out,
+          "aerospike",
+          versions() + nodes() + status.migration().map(this::migration).orElse(""));
     }
     status
         .namespaces()
@@ -83,16 +84,43 @@ public final class StatusPrinter {
     pods(out);
     restarts(out);
     BackupPrinter.print(report.backups(), now, out);
-    conditions(out);
-    events(out);
+    if (wide) {
+      conditions(out);
+      events(out);
+    }
     out.flush();
   }
 
   private void header(TextWriter out) {
     String phase = stored.text("phase").orElse("no phase yet");
     String health = status.health().isEmpty() ? "" : status.health() + " pods ready";
-    out.line(namespace() + "/" + name() + "  " + phase + "  " + health);
-    entry(out, "reason", status.phaseReason());
+    Headline headline = Headline.of(status);
+    out.line(
+        String.join(
+            "  ",
+            namespace() + "/" + name(),
+            headline.state().text(),
+            health,
+            headline.data().isEmpty() ? "" : "(" + headline.data() + ")"));
+    if (headline.shown().isEmpty()) {
+      entry(out, "phase", stored.isEmpty() ? phase : phase + ": " + ProgressPrinter.reason(status));
+    } else {
+      entry(out, "problem", wide ? headline.message() : withoutMiddle(headline.message()));
+      entry(out, "action", headline.action().orElseThrow());
+      entry(
+          out,
+          "details",
+          "acko explain "
+              + headline.shown().getFirst().reason().text()
+              + "; the phase is "
+              + phase);
+    }
+    for (Problem problem : headline.others(status)) {
+      entry(
+          out,
+          problem.needsPerson() ? "also" : "note",
+          problem.reason().text() + ": " + problem.message());
+    }
     String generation = metadata.text("generation").orElse("");
     if (stored.isEmpty()) {
       entry(out, "note", "the operator has not written a status yet");
@@ -112,34 +140,44 @@ public final class StatusPrinter {
   }
 
   private void breaker(TextWriter out) {
-    if (status.isWrittenByAcko() && status.breaker().equals(CircuitBreaker.NEW)) {
-      return; // The status has no breaker, for example because ACKO wrote it.
-    }
-    switch (status.breaker().state()) {
-      case BreakerClosedState closed when closed.failures() == 0 -> entry(out, "breaker", "Closed");
-      case BreakerClosedState closed -> {
-        String next = closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
-        entry(out, "breaker", "Closed, " + closed.failures() + " consecutive failures" + next);
-        entry(out, "", closed.message());
-      }
-      case BreakerOpenState open -> openBreaker(out, open, "OPEN", "fix the cause, or wait");
-      case BreakerHalfOpenState(BreakerOpenState open) ->
-          openBreaker(out, open, "HALFOPEN", "a trial reconcile is in progress");
-    }
-  }
-
-  private void openBreaker(TextWriter out, BreakerOpenState open, String state, String advice) {
     entry(
         out,
         "breaker",
-        "%s since %s, %s (%s): retries are suspended"
-            .formatted(state, age(open.since()), open.cause().text(), open.reason().text()));
-    entry(out, "", open.message());
-    entry(
-        out,
-        "→",
-        "%s; next trial %s; to retry now: acko force-reconcile %s -n %s"
-            .formatted(advice, age(open.nextTrial()), name(), namespace()));
+        switch (status.breaker().state()) {
+          case BreakerClosedState closed when closed.failures() == 0 -> "";
+          case BreakerClosedState closed ->
+              "Closed, "
+                  + closed.failures()
+                  + " consecutive failures"
+                  + closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
+          case BreakerOpenState open ->
+              "OPEN since %s (%s), next trial %s; to retry now: acko force-reconcile %s -n %s"
+                  .formatted(
+                      age(open.since()),
+                      open.reason().text(),
+                      age(open.nextTrial()),
+                      name(),
+                      namespace());
+          case BreakerHalfOpenState _ -> "HALFOPEN, a trial reconcile is in progress";
+        });
+  }
+
+  /** Keeps the action on the first lines. A quoted error has its cause at the end. */
+  private static String withoutMiddle(String text) {
+    return text.length() <= MAX_HEADLINE
+        ? text
+        : text.substring(0, MAX_HEADLINE / 3)
+            + " [more with -o wide] "
+            + text.substring(text.length() - MAX_HEADLINE / 2);
+  }
+
+  private String versions() {
+    return status.pods().values().stream()
+        .flatMap(pod -> pod.serverVersion().stream())
+        .distinct()
+        .reduce((first, other) -> first + " and " + other)
+        .map(text -> "version " + text + ", ")
+        .orElse("");
   }
 
   private String nodes() {
@@ -174,10 +212,20 @@ public final class StatusPrinter {
 
   private void pods(TextWriter out) {
     List<List<String>> rows = new ArrayList<>();
-    status.pods().forEach((name, pod) -> rows.add(podRow(name, pod)));
+    status.pods().forEach((name, pod) -> rows.add(columns(podRow(name, pod))));
     table(
         out,
-        List.of("pod", "ready", "rack", "config", "template", "node ID", "node", "last restart"),
+        columns(
+            List.of(
+                "pod",
+                "ready",
+                "rack",
+                "node",
+                "zone",
+                "config",
+                "template",
+                "node ID",
+                "last restart")),
         rows,
         "pods  none in the status");
     if (!rows.isEmpty() && report.podNodes() instanceof Reading.Unknown<?>(String why)) {
@@ -185,17 +233,24 @@ public final class StatusPrinter {
     }
   }
 
+  private List<String> columns(List<String> row) {
+    return wide ? row : row.subList(0, NARROW_COLUMNS);
+  }
+
   private List<String> podRow(String name, PodStatus pod) {
+    String node =
+        report.podNodes().known().map(nodes -> nodes.getOrDefault(name, "-")).orElse("unknown");
     return List.of(
         name,
         pod.runningAndReady()
             ? "yes"
             : pod.unstableSince().map(at -> "no, " + age(at)).orElse("no"),
         String.valueOf(pod.rack()),
+        node,
+        report.zones().getOrDefault(node, "-"),
         abbreviate(pod.configHash()),
         abbreviate(pod.podSpecHash()),
         pod.nodeId().orElse("-"),
-        report.podNodes().known().map(nodes -> nodes.getOrDefault(name, "-")).orElse("unknown"),
         pod.lastRestart().map(last -> age(last.at()) + ": " + last.reason().text()).orElse("-"));
   }
 
@@ -256,7 +311,7 @@ public final class StatusPrinter {
   /** Replaces the error that opened the breaker, which up to five conditions and an event quote. */
   private String shortened(String message) {
     return status.breaker().state() instanceof BreakerOpenState open && !open.message().isEmpty()
-        ? message.replace(open.message(), "(see breaker above)")
+        ? message.replace(open.message(), "(see the problem above)")
         : message;
   }
 

@@ -97,7 +97,8 @@ class SupportBundleTest {
                         "curl -H 'authorization: basic aHVudGVyMi1t' secret=hunter2-n",
                         Optional.of(NOON)))),
             new Reading.Known<>(List.of(YamlCodec.read("given", BACKUP).getFirst().object())),
-            new Reading.Known<>(Map.of())),
+            new Reading.Known<>(Map.of()),
+            Map.of()),
         UNSEEN);
   }
 
@@ -162,7 +163,8 @@ class SupportBundleTest {
                 object,
                 new Reading.Unknown<>("not asked"),
                 NO_BACKUPS,
-                new Reading.Known<>(Map.of())),
+                new Reading.Known<>(Map.of()),
+                Map.of()),
             UNSEEN);
 
     String json = bundle.files().get("resource.json");
@@ -209,7 +211,8 @@ class SupportBundleTest {
                     object,
                     new Reading.Unknown<>("not asked"),
                     NO_BACKUPS,
-                    new Reading.Known<>(Map.of())),
+                    new Reading.Known<>(Map.of()),
+                    Map.of()),
                 preview)
             .files();
     assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");
@@ -237,7 +240,8 @@ class SupportBundleTest {
                   hostile().report().object(),
                   new Reading.Known<>(List.of(event)),
                   NO_BACKUPS,
-                  new Reading.Known<>(Map.of())),
+                  new Reading.Known<>(Map.of()),
+                  Map.of()),
               UNSEEN);
       assertThat(bundle.files().get("status.txt")).contains("--password").doesNotContain("hunter2");
     }

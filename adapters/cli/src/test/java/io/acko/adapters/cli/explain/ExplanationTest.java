@@ -14,9 +14,9 @@ import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.RemovedParameter;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -37,8 +37,8 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
-  void explainsEverySafetyCheckReason(SafetyCheck rule) {
-    explains(rule.reason());
+  void explainsEverySafetyCheckReason(Reason reason) {
+    explains(reason.text());
   }
 
   @Test
@@ -73,7 +73,7 @@ class ExplanationTest {
         .matches(
             "(?s)"
                 + word
-                + "\\n  (a condition|a phase|a condition reason|a reason why [a-z ]+)\\n\\n"
+                + "\\n  (a condition|a phase|a condition reason|a reason why [a-z ]+|a problem of [A-Za-z ,]+)\\n\\n"
                 + " +meaning +[a-z].{20,}\\n +fix +[A-Za-z].{4,}");
   }
 

@@ -48,7 +48,8 @@ class StatusPrinterTest {
   @ParameterizedTest
   @ValueSource(strings = {"status-open", "status-waiting", "status-none"})
   void matchesGoldenFile(String name) throws IOException, InvalidYamlException {
-    assertGolden(name + ".txt", text(report(name)));
+    assertGolden(name + ".txt", text(report(name), false));
+    assertGolden(name + "-wide.txt", text(report(name)));
   }
 
   @Test
@@ -66,12 +67,13 @@ class StatusPrinterTest {
             report("status-open").object(),
             new Reading.Unknown<>("no events"),
             new Reading.Unknown<>("no backups"),
-            new Reading.Unknown<>("no pods"));
+            new Reading.Unknown<>("no pods"),
+            Map.of("worker-1", "zone-a"));
 
     assertThat(text(report))
         .contains(
             "events  unknown: no events", "backups  unknown: no backups", "nodes  unknown: no pods")
-        .containsPattern("AC0000000000000 +unknown");
+        .containsPattern("unknown .*AC0000000000000");
     JsonObject document = StatusDocument.of(report);
     Map<String, String> causes =
         Map.of("events", "no events", "backups", "no backups", "podNodes", "no pods");
@@ -89,14 +91,25 @@ class StatusPrinterTest {
         """;
     JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
 
-    assertThat(text(new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES)))
+    assertThat(
+            text(
+                new ClusterReport(
+                    object,
+                    EVENTS,
+                    new Reading.Known<>(List.of()),
+                    NODES,
+                    Map.of("worker-1", "zone-a"))))
         .contains("FuturePhase", "FutureCondition")
         .doesNotContain("breaker");
   }
 
   private static String text(ClusterReport report) {
+    return text(report, true);
+  }
+
+  private static String text(ClusterReport report, boolean wide) {
     StringWriter out = new StringWriter();
-    new StatusPrinter(report, NOON).print(new TextWriter(new PrintWriter(out), 100));
+    new StatusPrinter(report, NOON, wide).print(new TextWriter(new PrintWriter(out), 100));
     return out.toString();
   }
 
@@ -114,6 +127,10 @@ class StatusPrinterTest {
     List<JsonObject> all =
         YamlCodec.read(name, Files.readString(file)).stream().map(one -> one.object()).toList();
     return new ClusterReport(
-        all.getFirst(), EVENTS, new Reading.Known<>(all.subList(1, all.size())), NODES);
+        all.getFirst(),
+        EVENTS,
+        new Reading.Known<>(all.subList(1, all.size())),
+        NODES,
+        Map.of("worker-1", "zone-a"));
   }
 }

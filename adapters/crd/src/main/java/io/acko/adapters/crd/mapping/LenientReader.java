@@ -107,7 +107,7 @@ final class LenientReader {
   private static Optional<?> scalar(Type type, String text) {
     return switch (type.getTypeName()) {
       case "java.lang.String" -> Optional.of(text);
-      case "boolean" -> Optional.of(text.equals("true"));
+      case "boolean", "java.lang.Boolean" -> Optional.of(text.equals("true"));
       case "long", "java.lang.Long" -> integer(text);
       case "int", "java.lang.Integer" ->
           integer(text).map(count -> Math.clamp(count, 0, Integer.MAX_VALUE));

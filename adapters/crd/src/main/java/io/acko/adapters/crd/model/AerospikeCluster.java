@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(
     name = "RackSize",
     type = AdditionalPrinterColumn.Type.INTEGER,
-    jsonPath = ".spec.size")
-@AdditionalPrinterColumn(name = "Health", jsonPath = ".status.health")
+    jsonPath = ".spec.size",
+    priority = 1)
+@AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.health")
+@AdditionalPrinterColumn(name = "Status", jsonPath = ".status.state")
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
 @AdditionalPrinterColumn(
     name = "Age",
@@ -35,15 +37,15 @@ import org.jspecify.annotations.Nullable;
     jsonPath = ".metadata.creationTimestamp")
 @AdditionalPrinterColumn(
     name = "Available",
-    jsonPath = ".status.conditions[?(@.type=='Available')].status")
-@AdditionalPrinterColumn(name = "Progress", jsonPath = ".status.progress.summary")
+    jsonPath = ".status.conditions[?(@.type=='Available')].status",
+    priority = 1)
+@AdditionalPrinterColumn(name = "Message", jsonPath = ".status.message")
 @AdditionalPrinterColumn(name = "Image", jsonPath = ".spec.image", priority = 1)
 @AdditionalPrinterColumn(
     name = "ObservedGen",
     type = AdditionalPrinterColumn.Type.INTEGER,
     jsonPath = ".status.observedGeneration",
     priority = 1)
-@AdditionalPrinterColumn(name = "PhaseReason", jsonPath = ".status.phaseReason", priority = 1)
 @AdditionalPrinterColumn(
     name = "AS-Size",
     type = AdditionalPrinterColumn.Type.INTEGER,

@@ -16,7 +16,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.status.CapacityProblem;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -35,12 +34,15 @@ import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.Milestones;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
 import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
@@ -107,12 +109,23 @@ final class RandomStatusGenerator {
                     count(),
                     count(),
                     count(),
-                    maybe(() -> one(CapacityProblem.values())),
+                    maybe(() -> one(Reason.values())),
                     some(this::text).toList(),
                     some(this::text).toList(),
-                    maybe(() -> one(CapacityProblem.values()))))),
+                    maybe(() -> one(Reason.values())),
+                    count(),
+                    count()))),
         maybe(this::progress),
-        maybe(() -> new LastBackup(text(), time(), time(), text())));
+        maybe(() -> new LastBackup(text(), time(), time(), text())),
+        some(() ->
+                new Problem(
+                    one(Reason.values()), one(Problem.Severity.values()), text(), text(), text()))
+            .toList(),
+        new Milestones(
+            maybe(this::time),
+            maybe(this::time),
+            maybe(random::nextBoolean),
+            random.nextBoolean()));
   }
 
   private ChangeProgress progress() {
@@ -168,7 +181,10 @@ final class RandomStatusGenerator {
             () ->
                 new HibernationState(
                     new TreeMap<>(Map.of("demo-" + count(), count())), uids(), time())),
-        maybe(() -> new PossibleDataLoss(List.of(text()), List.of(text()), time())),
+        maybe(
+            () ->
+                new PossibleDataLoss(
+                    List.of(text()), List.of(text()), time(), random.nextBoolean())),
         maybe(this::time));
   }
 
@@ -360,7 +376,8 @@ final class RandomStatusGenerator {
         maybe(this::text),
         maybe(this::text),
         some(this::text).toList(),
-        maybe(() -> random.nextLong(1_000_000_000_000L)));
+        maybe(() -> random.nextLong(1_000_000_000_000L)),
+        maybe(this::text));
   }
 
   private String text() {

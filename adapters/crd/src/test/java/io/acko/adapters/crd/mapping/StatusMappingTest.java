@@ -135,8 +135,8 @@ class StatusMappingTest {
     JsonObject stored =
         JsonConverter.parseObject(
             """
-        {"disruption": {"lastStable": 7, "lostNodes": {"demo-0-1": "?"},
-          "journal": [1, {"type": "Restart", "reason": "Unknown"}]}}
+        {"internal": {"disruption": {"lastStable": 7, "lostNodes": {"demo-0-1": "?"},
+          "journal": [1, {"type": "Restart", "reason": "Unknown"}]}}}
         """);
 
     DisruptionState state = StatusMapping.read(stored).operatorState().disruption();
@@ -165,6 +165,7 @@ class StatusMappingTest {
             JsonConverter.parseObject(
                 """
         {"size": 0, "replicas": 0, "observedGeneration": 0, "failedReconcileCount": 0,
+          "internal": {"hasMonitoringObjects": false},
           "circuitBreaker": {"state": "Closed", "consecutiveFailures": 0, "openCount": 0}}
         """));
   }

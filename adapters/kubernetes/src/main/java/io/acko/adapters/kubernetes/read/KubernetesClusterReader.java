@@ -68,6 +68,14 @@ public final class KubernetesClusterReader implements ClusterReader {
     };
   }
 
+  @Override
+  public Optional<String> zone(String node) {
+    return reader
+        .object(ApiPath.clusterScoped("v1", "nodes", node), "Nodes")
+        .found()
+        .flatMap(found -> found.text("metadata", "labels", "topology.kubernetes.io/zone"));
+  }
+
   private static Event toEvent(JsonObject event) {
     return new Event(
         event.text("type").equals(Optional.of("Warning"))

@@ -5,7 +5,11 @@ import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Problem;
 import java.util.Locale;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -14,8 +18,8 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Logs one line per reconcile. Reconciles without changes and write conflicts are logged at DEBUG,
- * so a healthy operator logs little.
+ * Logs one line per reconcile, and one for each problem that starts or ends. Reconciles without
+ * changes and write conflicts are logged at DEBUG, so a healthy operator logs little.
  */
 public final class LoggingListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger("io.acko.reconcile");
@@ -41,6 +45,33 @@ public final class LoggingListener implements ReconcileListener {
               .addKeyValue("reason", failure.reason().text());
     }
     line.log(message(report, summary));
+    if (report.statusOutcome().filter(StepOutcome.Done.class::isInstance).isPresent()
+        && report.decision().isPresent()) {
+      ClusterStatus before = report.decision().get().observed().resource().status();
+      report
+          .result()
+          .flatMap(ReconcileResult::status)
+          .ifPresent(after -> logProblems(report.key(), before, after));
+    }
+  }
+
+  private static void logProblems(ClusterKey key, ClusterStatus before, ClusterStatus after) {
+    for (Problem problem : before.problemsNotIn(after)) {
+      withProblem(LOG.atInfo(), key, problem).log("The problem has ended");
+    }
+    for (Problem problem : after.problemsNotIn(before)) {
+      withProblem(LOG.atLevel(problem.needsPerson() ? Level.WARN : Level.INFO), key, problem)
+          .addKeyValue("action", problem.action())
+          .log(problem.message());
+    }
+  }
+
+  private static LoggingEventBuilder withProblem(
+      LoggingEventBuilder line, ClusterKey key, Problem problem) {
+    return withCluster(line, key)
+        .addKeyValue("problem", problem.reason().text())
+        .addKeyValue("problemSeverity", problem.severity().text())
+        .addKeyValue("subject", problem.subject());
   }
 
   @Override

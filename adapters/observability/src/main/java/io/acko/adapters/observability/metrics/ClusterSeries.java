@@ -54,6 +54,18 @@ final class ClusterSeries {
     of(gauges, metric).remove(values(key, labels));
   }
 
+  /** Sets the series of a gauge by their labels, and removes the cluster's others. */
+  void setAll(Metric metric, ClusterKey key, Map<List<String>, Double> values) {
+    Set<Series> known = byCluster.computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet());
+    for (Series old : List.copyOf(known)) {
+      if (old.metric().equals(of(gauges, metric)) && !values.containsKey(old.labels())) {
+        remove(metric, key, old.labels().toArray(String[]::new));
+        known.remove(old);
+      }
+    }
+    values.forEach((labels, value) -> set(metric, key, value, labels.toArray(String[]::new)));
+  }
+
   void removeCluster(ClusterKey key) {
     for (Series one : Objects.requireNonNullElse(byCluster.remove(key), Set.<Series>of())) {
       one.metric().remove(values(key, one.labels().toArray(String[]::new)));

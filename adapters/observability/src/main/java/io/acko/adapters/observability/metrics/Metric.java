@@ -124,6 +124,33 @@ enum Metric {
       "acko_cluster_condition",
       "Status of each condition: 1 True, 0 False, -1 Unknown",
       "type"),
+  PROBLEM(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_cluster_problem",
+      "1 for each reason in status.problems",
+      "reason",
+      "severity"),
+  SERVER(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_cluster_server",
+      "1 for each pod, with its Kubernetes node and the version of its server",
+      "aerospike_pod",
+      "kubernetes_node",
+      "version"),
+  NAMESPACE_RECORDS(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_namespace_records",
+      "Records of an Aerospike namespace without their replicas, as in the status",
+      "aerospike_namespace"),
+  NAMESPACE_MIGRATING(
+      Kind.GAUGE,
+      Origin.OWN,
+      "acko_namespace_migrating_partitions",
+      "Partitions of an Aerospike namespace that the nodes have left to send or receive",
+      "aerospike_namespace"),
   NAMESPACE_USED(
       Kind.GAUGE,
       Origin.OWN,

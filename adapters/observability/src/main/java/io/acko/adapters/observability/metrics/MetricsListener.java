@@ -88,7 +88,10 @@ public final class MetricsListener implements ReconcileListener {
   }
 
   private void show(ReconcileResult completed, ReconcileDecision decision, ClusterKey key) {
-    completed.status().ifPresent(status -> statusGauges.update(key, status, decision.at()));
+    completed
+        .status()
+        .ifPresent(
+            status -> statusGauges.update(key, status, decision.observed().pods(), decision.at()));
     completed
         .requeue()
         .at()

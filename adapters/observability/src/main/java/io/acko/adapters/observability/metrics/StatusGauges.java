@@ -1,29 +1,35 @@
 package io.acko.adapters.observability.metrics;
 
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.PodStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Exports a cluster's status as metrics. */
 final class StatusGauges {
   private final ClusterSeries series;
   private final Map<ClusterKey, Instant> pausedSince = new ConcurrentHashMap<>();
-  private final Map<ClusterKey, Set<String>> namespaces = new ConcurrentHashMap<>();
 
   StatusGauges(ClusterSeries series) {
     this.series = series;
   }
 
-  void update(ClusterKey key, ClusterStatus status, Instant at) {
+  void update(ClusterKey key, ClusterStatus status, List<ObservedPod> pods, Instant at) {
     series.set(Metric.PHASE, key, status.phase().map(StatusGauges::number).orElse(0));
     series.set(Metric.READY_PODS, key, status.size());
     series.set(Metric.AEROSPIKE_CLUSTER_SIZE, key, status.aerospikeClusterSize().orElse(0));
@@ -41,36 +47,54 @@ final class StatusGauges {
             last -> series.set(Metric.LAST_BACKUP, key, (double) last.startTime().getEpochSecond()),
             () -> series.remove(Metric.LAST_BACKUP, key));
     showPause(key, status, at);
-    showConditions(key, status);
-    showNamespaces(key, status);
+    showAll(
+        Metric.CONDITION,
+        key,
+        status.conditionList(),
+        condition -> List.of(condition.type().text()),
+        condition -> number(condition.status()));
+    showAll(
+        Metric.PROBLEM,
+        key,
+        status.problems(),
+        problem -> List.of(problem.reason().text(), problem.severity().text()),
+        _ -> 1);
+    showAll(Metric.SERVER, key, pods, pod -> labels(pod, status), _ -> 1);
+    showNamespaces(Metric.NAMESPACE_USED, key, status, usage -> usage.usedPercent() / 100.0);
+    showNamespaces(Metric.NAMESPACE_LIMIT, key, status, usage -> usage.limitPercent() / 100.0);
+    showNamespaces(Metric.NAMESPACE_RECORDS, key, status, NamespaceStatus::records);
+    showNamespaces(Metric.NAMESPACE_MIGRATING, key, status, NamespaceStatus::migratingPartitions);
   }
 
-  private void showNamespaces(ClusterKey key, ClusterStatus status) {
-    Set<String> before = namespaces.put(key, Set.copyOf(status.namespaces().keySet()));
-    for (String name : before == null ? Set.<String>of() : before) {
-      if (!status.namespaces().containsKey(name)) {
-        series.remove(Metric.NAMESPACE_USED, key, name);
-        series.remove(Metric.NAMESPACE_LIMIT, key, name);
-      }
-    }
-    status
-        .namespaces()
-        .forEach(
-            (name, one) -> {
-              series.set(Metric.NAMESPACE_USED, key, one.usedPercent() / 100.0, name);
-              series.set(Metric.NAMESPACE_LIMIT, key, one.limitPercent() / 100.0, name);
-            });
+  private static List<String> labels(ObservedPod pod, ClusterStatus status) {
+    Optional<String> version =
+        Optional.ofNullable(status.pods().get(pod.name())).flatMap(PodStatus::serverVersion);
+    return List.of(pod.name(), pod.nodeName().orElse(""), version.orElse(""));
   }
 
-  private void showConditions(ClusterKey key, ClusterStatus status) {
-    for (ConditionType type : ConditionType.values()) {
-      status
-          .condition(type)
-          .ifPresentOrElse(
-              condition ->
-                  series.set(Metric.CONDITION, key, number(condition.status()), type.text()),
-              () -> series.remove(Metric.CONDITION, key, type.text()));
-    }
+  private void showNamespaces(
+      Metric metric,
+      ClusterKey key,
+      ClusterStatus status,
+      ToDoubleFunction<NamespaceStatus> value) {
+    showAll(
+        metric,
+        key,
+        status.namespaces().entrySet(),
+        entry -> List.of(entry.getKey()),
+        entry -> value.applyAsDouble(entry.getValue()));
+  }
+
+  private <T> void showAll(
+      Metric metric,
+      ClusterKey key,
+      Collection<T> items,
+      Function<T, List<String>> labels,
+      ToDoubleFunction<T> value) {
+    series.setAll(
+        metric,
+        key,
+        items.stream().collect(Collectors.toMap(labels, value::applyAsDouble, Math::max)));
   }
 
   private static int number(Condition.Status truth) {
@@ -99,7 +123,7 @@ final class StatusGauges {
   }
 
   void removeCluster(ClusterKey key) {
-    namespaces.remove(key);
+
     pausedSince.remove(key);
   }
 

@@ -3,6 +3,7 @@ package io.acko.adapters.observability.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class DashboardTest {
             .orElseThrow();
     new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(5))
         .expectData("count(" + expression + ") == 1")
-        .verify(new ScrapeRecording().withCondition("DynamicConfigDegraded", _ -> 1));
+        .verify(new ScrapeRecording().withProblem(Reason.NODES_LOST, _ -> 1));
   }
 
   @Test

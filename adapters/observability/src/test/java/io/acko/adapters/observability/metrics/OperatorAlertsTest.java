@@ -8,6 +8,7 @@ import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.Clusters;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,10 +110,15 @@ class OperatorAlertsTest {
               Map.entry(
                   "AerospikeMigrationsStuck",
                   r -> r.with("acko_cluster_migrating_partitions" + DEMO, during(7, 0))),
-              Map.entry("AerospikeDisruptionOverdue", r -> condition(r, "DisruptionOverdue")),
-              Map.entry("AerospikeConfigDegraded", r -> condition(r, "DynamicConfigDegraded")),
-              Map.entry("AerospikeDataAtRisk", r -> condition(r, "DataAtRisk")),
-              Map.entry("AerospikeStopWrites", r -> condition(r, "StopWrites")),
+              Map.entry(
+                  "AerospikeClusterFailed",
+                  r -> r.withProblem(Reason.DATA_USED_PCT, during(1, Double.NaN))),
+              Map.entry(
+                  "AerospikeClusterDegraded",
+                  r -> r.withProblem(Reason.DISRUPTION_OVERDUE, during(1, Double.NaN))),
+              Map.entry(
+                  "AerospikeDataAtRisk",
+                  r -> r.withProblem(Reason.NODES_LOST, during(1, Double.NaN))),
               Map.entry(
                   "AerospikeBackupTooOld",
                   r ->
@@ -314,9 +320,5 @@ class OperatorAlertsTest {
 
   private static double in(Duration time) {
     return (double) Clusters.NOON.plus(time).getEpochSecond();
-  }
-
-  private static ScrapeRecording condition(ScrapeRecording recording, String type) {
-    return recording.withCondition(type, during(1, Double.NaN));
   }
 }

@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,11 +66,10 @@ final class ScrapeRecording {
     return this;
   }
 
-  /** Adds a condition that a healthy cluster does not have; NaN leaves it absent. */
-  ScrapeRecording withCondition(String type, ToDoubleFunction<Duration> value) {
+  ScrapeRecording withProblem(Reason reason, ToDoubleFunction<Duration> value) {
     series.put(
-        "%s{name=\"demo\",namespace=\"data\",type=\"%s\"}"
-            .formatted(Metric.CONDITION.text(), ConditionType.of(type).orElseThrow().text()),
+        "%s{name=\"demo\",namespace=\"data\",reason=\"%s\",severity=\"%s\"}"
+            .formatted(Metric.PROBLEM.text(), reason.text(), reason.category().severity().text()),
         sample(value));
     return this;
   }

@@ -65,6 +65,12 @@ final class StoreClusterReader implements ClusterReader {
     return new Reading.Known<>(nodes);
   }
 
+  /** The simulated nodes have no zones. */
+  @Override
+  public Optional<String> zone(String node) {
+    return Optional.empty();
+  }
+
   private static Event toEvent(JsonObject event) {
     return new Event(
         event.text("type").equals(Optional.of("Warning"))

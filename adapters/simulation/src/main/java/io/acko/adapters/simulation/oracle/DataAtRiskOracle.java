@@ -11,9 +11,9 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -155,11 +155,7 @@ public final class DataAtRiskOracle implements Oracle {
   }
 
   private static boolean claimsLoss(StoredObject cluster) {
-    return cluster
-        .clusterStatus()
-        .trueCondition(ConditionType.DATA_AT_RISK)
-        .filter(condition -> condition.reason().equals("RecordsMayBeLost"))
-        .isPresent();
+    return cluster.clusterStatus().problem(Reason.RECORDS_MAY_BE_LOST).isPresent();
   }
 
   private void requireLostStorage(PersistedOperatorState before, PersistedOperatorState after) {

@@ -23,7 +23,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,10 +96,10 @@ final class ExpectedState {
   }
 
   private Optional<String> members() {
-    return cluster
-        .clusterStatus()
-        .trueCondition(ConditionType.MEMBER_MISSING)
-        .map(missing -> "MemberMissing: " + missing.message());
+    return cluster.clusterStatus().problems().stream()
+        .filter(Problem::concernsPod)
+        .findFirst()
+        .map(missing -> "a pod still has a problem: " + missing.message());
   }
 
   private Optional<String> resource() {

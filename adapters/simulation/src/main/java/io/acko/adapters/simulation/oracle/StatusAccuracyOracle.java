@@ -24,6 +24,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.Member;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,8 +123,7 @@ public final class StatusAccuracyOracle implements Oracle {
   /** A pod that had joined and still runs must be named if its node did not respond. */
   private void requireUnreachableShown(
       ClusterStatus status, ObservedCluster view, Map<String, Reading<AerospikeNodeInfo>> nodes) {
-    String shown =
-        status.trueCondition(ConditionType.MEMBER_MISSING).map(Condition::message).orElse("");
+    String shown = status.trueCondition(ConditionType.DEGRADED).map(Condition::message).orElse("");
     for (ObservedPod pod : view.pods()) {
       Member before = view.resource().status().members().get(pod.name());
       Reading<AerospikeNodeInfo> node = nodes.get(pod.name());
@@ -131,8 +131,8 @@ public final class StatusAccuracyOracle implements Oracle {
           && before.pod().equals(pod.uid())
           && node instanceof Reading.Unknown
           && RackTopology.of(view).pods().contains(pod.name())
-          && !shown.contains(pod.name())) {
-        violations.report(this, "no MemberMissing although " + pod.name() + " does not respond");
+          && (!shown.contains(pod.name()) || Headline.of(status).action().isEmpty())) {
+        violations.report(this, "not Degraded although " + pod.name() + " does not respond");
       }
     }
   }

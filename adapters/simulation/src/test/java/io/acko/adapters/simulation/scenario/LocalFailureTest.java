@@ -18,8 +18,8 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,10 +133,10 @@ class LocalFailureTest {
         JsonObject.build().put("name", METRICS).put("namespace", "default").build();
     env.kubernetes().store().create(StoreWriter.USER, key, JsonObject.of("metadata", metadata));
 
-    assertOnlyMonitoringIsDegraded("ConflictingOwner");
+    assertOnlyMonitoringIsDegraded(METRICS);
 
     env.user().delete(SERVICE, METRICS);
-    await(() -> status().condition(ConditionType.MONITORING_ACTIVE).isEmpty());
+    await(() -> status().condition(ConditionType.DEGRADED).isEmpty());
   }
 
   @Test
@@ -146,7 +146,7 @@ class LocalFailureTest {
         METRICS,
         new ApiFault(WriteResponse.Rejected.because(422, "Invalid", "injected"), false));
 
-    assertOnlyMonitoringIsDegraded("RejectedByAPIServer");
+    assertOnlyMonitoringIsDegraded("422 Invalid");
   }
 
   @Test
@@ -182,7 +182,7 @@ class LocalFailureTest {
     assertThat(status().phaseReason()).contains("Service/demo", "mutating webhook");
   }
 
-  private void assertOnlyMonitoringIsDegraded(String reason) {
+  private void assertOnlyMonitoringIsDegraded(String cause) {
     List<Uid> old = podUids();
     apply("monitoring", ENABLED);
     await(() -> isReplaced(old, 3) && isCompleted());
@@ -194,8 +194,7 @@ class LocalFailureTest {
     assertThat(env.kubernetes().api().calls() - calls).isBetween(1L, 14L);
     assertThat(isCompleted()).isTrue();
     assertThat(status().breaker()).isEqualTo(CircuitBreaker.NEW);
-    assertThat(status().condition(ConditionType.MONITORING_ACTIVE).map(Condition::reason))
-        .contains(reason);
+    assertThat(status().problem(Reason.MONITORING_FAILED).orElseThrow().message()).contains(cause);
   }
 
   private void fail(String kind, String name, ApiFault fault) {

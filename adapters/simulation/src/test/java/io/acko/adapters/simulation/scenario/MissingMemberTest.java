@@ -6,9 +6,10 @@ import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.CrashPlan;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -218,8 +219,8 @@ class MissingMemberTest {
         .isTrue();
   }
 
-  private Optional<Condition> missing() {
-    return status().trueCondition(ConditionType.MEMBER_MISSING);
+  private Optional<Problem> missing() {
+    return status().problem(Category.MEMBER);
   }
 
   private ClusterStatus status() {

@@ -55,7 +55,7 @@ class RuntimeErrorTest {
     env.engine().run(Duration.ofMinutes(20));
 
     assertThat(pods()).filteredOn(before::contains).hasSize(2);
-    assertThat(status().trueCondition(ConditionType.POD_FAILED).orElseThrow().message())
+    assertThat(status().trueCondition(ConditionType.DEGRADED).orElseThrow().message())
         .contains("absent.example/x:1");
 
     env.user().applySpec();

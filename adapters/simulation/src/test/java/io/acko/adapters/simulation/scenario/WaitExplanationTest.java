@@ -190,7 +190,7 @@ class WaitExplanationTest {
   }
 
   private Optional<String> podFailure() {
-    return status().trueCondition(ConditionType.POD_FAILED).map(Condition::reason);
+    return status().trueCondition(ConditionType.DEGRADED).map(Condition::reason);
   }
 
   private void awaitReason(String text) {

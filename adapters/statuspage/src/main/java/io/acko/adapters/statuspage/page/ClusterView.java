@@ -11,19 +11,18 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -34,22 +33,6 @@ import java.util.stream.Collectors;
  */
 final class ClusterView {
   private static final int HASH_LENGTH = 8;
-
-  /** The conditions that are shown above the pods while they are true, with their labels. */
-  private static final List<Map.Entry<ConditionType, String>> HIGHLIGHTED =
-      List.of(
-          Map.entry(ConditionType.STOP_WRITES, "stop-writes"),
-          Map.entry(ConditionType.MEMBER_MISSING, "member missing"),
-          Map.entry(ConditionType.STALLED, "stalled"),
-          Map.entry(ConditionType.DISRUPTION_OVERDUE, "overdue"),
-          Map.entry(ConditionType.DYNAMIC_CONFIG_DEGRADED, "config drift"),
-          Map.entry(ConditionType.DISRUPTION_BLOCKED, "blocked"),
-          Map.entry(ConditionType.RECONCILING, "progressing"),
-          Map.entry(ConditionType.RECONCILIATION_PAUSED, "paused"),
-          Map.entry(ConditionType.DATA_AT_RISK, "data at risk"),
-          Map.entry(ConditionType.CAPACITY_LOW, "capacity"),
-          Map.entry(ConditionType.SPEC_WARNINGS, "warning"),
-          Map.entry(ConditionType.REVISION_PENDING, "operator upgraded"));
 
   record BreakerView(String cssClass, boolean closed, String state, String detail) {}
 
@@ -101,10 +84,19 @@ final class ClusterView {
     return attention;
   }
 
-  /** The phase, unless it only repeats the attention level. */
+  /** The phase of a change. Beside a problem, it would make an outage look like progress. */
   String phase() {
-    String phase = status.phase().map(ClusterPhase::text).map(ClusterView::words).orElse("new");
-    return attention == Attention.READY || phase.equals(attention.text()) ? "" : phase;
+    if (resource.deleting()) {
+      return "deleting";
+    }
+    return attention.state() == Headline.State.UPDATING
+        ? status.phase().map(ClusterPhase::text).map(ClusterView::words).orElse("new")
+        : "";
+  }
+
+  /** A breaker without failures says nothing about the database. */
+  boolean showsBreaker() {
+    return status.breaker().state().failures() > 0;
   }
 
   String health() {
@@ -113,8 +105,6 @@ final class ClusterView {
 
   BreakerView breaker() {
     return switch (status.breaker().state()) {
-      case BreakerClosedState closed when closed.failures() == 0 ->
-          new BreakerView("closed", true, "closed", "");
       case BreakerClosedState closed ->
           new BreakerView(
               "failing",
@@ -142,6 +132,15 @@ final class ClusterView {
 
   List<Highlight> highlights() {
     List<Highlight> highlights = new ArrayList<>();
+    Headline headline = Headline.of(status);
+    if (!headline.shown().isEmpty()) {
+      highlights.add(
+          highlight("problem", headline.message(), headline.shown().getFirst().condition()));
+      highlights.add(new Highlight("data", headline.data(), ""));
+      highlights.add(new Highlight("action", Redaction.of(headline.action().orElseThrow()), ""));
+    } else if (headline.state() != Headline.State.HEALTHY && status.phase().isPresent()) {
+      highlights.add(highlight("phase", headline.message(), ConditionType.RECONCILING));
+    }
     if (status.phase().isEmpty()) {
       highlights.add(new Highlight("new", "the operator has not written a status yet", ""));
     } else if (status.observedGeneration() != resource.generation()) {
@@ -150,26 +149,23 @@ final class ClusterView {
     status
         .progress()
         .ifPresent(one -> highlights.add(new Highlight("progress", one.summary(), "")));
-    for (Map.Entry<ConditionType, String> entry : HIGHLIGHTED) {
-      ifTrue(entry.getKey())
-          .filter(condition -> !isRedundant(condition))
-          .map(
-              c ->
-                  new Highlight(
-                      entry.getValue(), Redaction.of(c.message()), age(c.lastTransitionTime())))
-          .ifPresent(highlights::add);
+    for (Problem problem : headline.others(status)) {
+      highlights.add(
+          highlight(
+              problem.needsPerson() ? "also" : "note", problem.message(), problem.condition()));
     }
     return highlights;
   }
 
-  /** Whether another highlight says the same, or the condition is normal during a restart. */
-  private boolean isRedundant(Condition condition) {
-    ConditionType type = condition.type();
-    return (type == ConditionType.RECONCILING
-            && ifTrue(ConditionType.DISRUPTION_BLOCKED).isPresent())
-        || (type == ConditionType.DISRUPTION_BLOCKED
-            && ifTrue(ConditionType.DISRUPTION_OVERDUE).isPresent())
-        || (type == ConditionType.DATA_AT_RISK && condition.reason().equals("NodesLost"));
+  private Highlight highlight(String label, String message, ConditionType condition) {
+    return new Highlight(
+        label,
+        Redaction.of(message),
+        status
+            .trueCondition(condition)
+            .map(Condition::lastTransitionTime)
+            .map(this::age)
+            .orElse(""));
   }
 
   List<PodView> pods() {
@@ -243,11 +239,16 @@ final class ClusterView {
                     "last backup " + RelativeTime.of(last.startTime(), now) + ", " + last.name())
             .orElse("no backup"));
     parts.add(
-        status.pods().entrySet().stream()
-            .flatMap(
-                pod -> pod.getValue().lastRestart().map(r -> Map.entry(pod.getKey(), r)).stream())
-            .max(Comparator.comparing(restart -> restart.getValue().at()))
-            .map(last -> "last restart " + describe(last.getValue()) + ", " + last.getKey())
+        status.restarts().stream()
+            .findFirst()
+            .map(
+                last ->
+                    "last restart "
+                        + RelativeTime.of(last.at(), now)
+                        + ", "
+                        + last.pod()
+                        + ": "
+                        + Redaction.of(last.cause()))
             .orElse("no restart yet"));
     return String.join(" · ", parts);
   }
@@ -266,10 +267,6 @@ final class ClusterView {
 
   boolean hasConditions() {
     return !status.conditionList().isEmpty();
-  }
-
-  private Optional<Condition> ifTrue(ConditionType type) {
-    return status.condition(type).filter(condition -> condition.status() == Status.TRUE);
   }
 
   private String describe(LastRestart restart) {

@@ -4,6 +4,7 @@ import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import io.acko.adapters.ui.text.HtmlText;
+import io.acko.domain.status.Headline;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -44,7 +45,9 @@ public final class OverviewPage {
     List<ClusterView> clusters =
         overview.clusters().stream()
             .map(cluster -> new ClusterView(cluster, overview.now()))
-            .sorted(Comparator.comparing(ClusterView::attention).thenComparing(ClusterView::id))
+            .sorted(
+                Comparator.comparing((ClusterView view) -> view.attention().state())
+                    .thenComparing(ClusterView::id))
             .toList();
     return TEMPLATE.execute(
         Map.ofEntries(
@@ -57,11 +60,14 @@ public final class OverviewPage {
   }
 
   private static List<Group> groups(List<ClusterView> clusters) {
-    return Arrays.stream(Attention.values())
+    return Arrays.stream(Headline.State.values())
+        .map(Attention::new)
         .map(
             attention -> {
               List<ClusterView> members =
-                  clusters.stream().filter(cluster -> cluster.attention() == attention).toList();
+                  clusters.stream()
+                      .filter(cluster -> cluster.attention().equals(attention))
+                      .toList();
               return new Group(attention, members.size(), members);
             })
         .filter(group -> group.count() > 0)

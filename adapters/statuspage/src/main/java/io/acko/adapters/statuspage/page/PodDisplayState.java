@@ -6,12 +6,12 @@ import java.util.Locale;
 /** The displayed state of a pod, with a symbol for users who cannot see its color. */
 enum PodDisplayState {
   READY("ready", "✓"),
-  STARTING("starting", "▲"),
+  STARTING("not ready", "▲"),
   TERMINATING("terminating", "▼"),
   FAILING("failing", "✕"),
   /** The kubelet has stopped reporting, so the container state is unknown. */
-  LOST("lost", "?"),
-  UNSCHEDULED("unscheduled", "○");
+  LOST("no contact", "?"),
+  UNSCHEDULED("pending", "○");
 
   private final String text;
   private final String symbol;

@@ -39,11 +39,11 @@ class OverviewPageTest {
             "shop/prices", "search/racks", "shop/sessions", "search/terms", "shop/carts");
     assertThat(attentionLevels(PAGE))
         .containsExactly(
-            "! action required: backoff active",
-            "… progressing: rolling restart",
-            "… progressing: rolling restart",
-            "Ⅱ paused",
-            "✓ ready");
+            "✕ Failed",
+            "… Updating: rolling restart",
+            "… Updating: rolling restart",
+            "Ⅱ Paused",
+            "✓ Healthy");
   }
 
   @Test
@@ -51,7 +51,7 @@ class OverviewPageTest {
     assertThat(article("shop/prices").getTextContent())
         .contains("breaker open for 3 min, next trial in ")
         .contains("'xdr' is Enterprise-only", "force-reconcile");
-    assertThat(article("shop/carts").getTextContent()).contains("breaker closed");
+    assertThat(article("shop/carts").getTextContent()).doesNotContain("breaker");
   }
 
   @Test
@@ -83,7 +83,7 @@ class OverviewPageTest {
     String sessions = article("shop/sessions").getTextContent();
 
     assertThat(sessions).contains("ready, outdated", "image changed");
-    assertThat(sessions).containsPattern("last restart \\d+ s ago, image changed, sessions-0-\\d");
+    assertThat(sessions).containsPattern("last restart \\d+ s ago, sessions-0-\\d: image");
   }
 
   @Test

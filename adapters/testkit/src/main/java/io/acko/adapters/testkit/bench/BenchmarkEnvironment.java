@@ -189,7 +189,9 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     await(
         "the report of " + pod,
         timeout,
-        () -> "MemberUnreachable".equals(cached(name).get("status", "members", pod, "state")));
+        () ->
+            "MemberUnreachable"
+                .equals(cached(name).get("status", "internal", "members", pod, "state")));
     behave(pod, new ServerBehaviour.Normal());
   }
 

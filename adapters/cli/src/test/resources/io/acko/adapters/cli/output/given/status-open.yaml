@@ -8,6 +8,15 @@ status:
   health: 2/3
   size: 2
   observedGeneration: 6
+  problems:
+    - reason: PermanentError
+      severity: critical
+      message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only, and a Community Edition server fails to start with it; remove it"
+      action: correct the spec; the operator then retries immediately
+    - {reason: OOMKilled, severity: warning, subject: demo-0-2, message: "demo-0-2: OOMKilled: aerospike-server", action: raise the memory limit}
+    - {reason: MemberLeft, severity: warning, subject: demo-0-2, message: demo-0-2 has left the Aerospike cluster, action: raise the memory limit}
+  namespaces:
+    test: {records: 20000, usedPercent: 12, limitPercent: 70, totalBytes: 1073741824, migratingPartitions: 310}
   circuitBreaker:
     state: Open
     cause: PermanentError
@@ -17,7 +26,7 @@ status:
     nextTrialTime: "2026-06-01T12:18:00Z"
     consecutiveFailures: 10
   pods:
-    demo-0-0: {isRunningAndReady: true, rack: 0, configHash: 544b29f73b6ea410, podSpecHash: 7518b9b23d74a456, nodeID: AC0000000000000, podIP: 10.0.0.1}
+    demo-0-0: {isRunningAndReady: true, rack: 0, configHash: 544b29f73b6ea410, podSpecHash: 7518b9b23d74a456, nodeID: AC0000000000000, podIP: 10.0.0.1, serverVersion: 8.1.2.0}
     demo-0-1: {isRunningAndReady: true, rack: 0, configHash: 544b29f73b6ea410, podSpecHash: 7518b9b23d74a456, lastRestartTime: "2026-06-01T08:00:00Z", lastRestartReason: ImageChanged}
     demo-0-2: {isRunningAndReady: false, rack: 0, configHash: 17f2c1aa00000000, podSpecHash: 7518b9b23d74a456, unstableSince: "2026-06-01T11:59:20Z"}
   conditions:

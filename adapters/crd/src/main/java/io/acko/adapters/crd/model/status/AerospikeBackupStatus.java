@@ -36,7 +36,10 @@ public record AerospikeBackupStatus(
     @JsonPropertyDescription("Time at which the phase became Completed.")
         Optional<Instant> completionTime,
     @JsonPropertyDescription("The backup that was written, or that is restored.")
-        Optional<BackupSummaryStatus> backup) {
+        Optional<BackupSummaryStatus> backup,
+    @JsonPropertyDescription(
+            "Whether the next attempt waits for the Job or the pod of the last one to go.")
+        boolean awaitsFormerJob) {
 
   /** Converts a domain value. */
   public static AerospikeBackupStatus of(BackupStatus status) {
@@ -50,7 +53,8 @@ public record AerospikeBackupStatus(
         status.clusterUid().map(Uid::text),
         status.startTime(),
         status.completionTime(),
-        status.backup().map(BackupSummaryStatus::of));
+        status.backup().map(BackupSummaryStatus::of),
+        status.awaitsFormerJob());
   }
 
   /** Returns the domain value. */
@@ -63,6 +67,7 @@ public record AerospikeBackupStatus(
         clusterUID.map(Uid::new),
         startTime,
         completionTime,
-        backup.map(BackupSummaryStatus::toDomain));
+        backup.map(BackupSummaryStatus::toDomain),
+        awaitsFormerJob);
   }
 }

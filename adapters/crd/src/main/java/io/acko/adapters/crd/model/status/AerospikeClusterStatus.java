@@ -4,10 +4,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.FreeForm;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.PersistedOperatorState;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
@@ -24,6 +27,13 @@ import java.util.TreeMap;
  * the status fields: the CRD schema, writing and reading all derive from their components.
  */
 public record AerospikeClusterStatus(
+    @JsonPropertyDescription("Healthy, Updating, Degraded, Failed, Paused or Hibernated.")
+        String state,
+    @JsonPropertyDescription(
+            "The most severe problem and what to do, or else what the operator is doing.")
+        String message,
+    @JsonPropertyDescription("All problems and waits, most severe first.")
+        List<ProblemStatus> problems,
     @JsonPropertyDescription("Current phase of the cluster.")
         @SchemaFrom(type = SchemaEnums.ClusterPhase.class)
         String phase,
@@ -47,10 +57,6 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("The last spec that was fully applied.")
         @SchemaFrom(type = FreeForm.class)
         Optional<JsonObject> appliedSpec,
-    @JsonPropertyDescription(
-            "The last valid spec, which protects the pods while the spec is not applied. Absent while it equals appliedSpec.")
-        @SchemaFrom(type = FreeForm.class)
-        Optional<JsonObject> acceptedSpec,
     @JsonPropertyDescription("Version of the operator that wrote this status.")
         String operatorVersion,
     @JsonPropertyDescription("Time of the last reconcile that changed the status.")
@@ -65,9 +71,6 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription(
             "Progress of a restart, a scaling or a migration. Absent while the cluster is idle.")
         Optional<ProgressStatus> progress,
-    @JsonPropertyDescription(
-            "Aerospike nodes that have joined the cluster, by pod name. A pod that the operator restarts is absent until it has joined again.")
-        Map<String, MemberStatus> members,
     @JsonPropertyDescription("Names of the pods that still need a restart.")
         List<String> pendingRestartPods,
     @JsonPropertyDescription("Progress of the on-demand operation in spec.operations.")
@@ -87,8 +90,9 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription(
             "State of the circuit breaker, which stops retries after failed reconciles.")
         CircuitBreakerStatus circuitBreaker,
-    @JsonPropertyDescription("State that the operator keeps to restart and remove pods safely.")
-        Optional<DisruptionStatus> disruption,
+    @JsonPropertyDescription(
+            "Internal bookkeeping of the operator. Its fields can change in any version; do not read or edit them.")
+        InternalStatus internal,
     @JsonPropertyDescription("The last ten pod restarts of any cause, newest first.")
         List<RestartEntry> restarts,
     @JsonPropertyDescription("Storage usage of each Aerospike namespace, by name.")
@@ -98,7 +102,22 @@ public record AerospikeClusterStatus(
 
   /** Converts a domain status. */
   public static AerospikeClusterStatus of(ClusterStatus status) {
+    Headline headline = Headline.of(status);
     return new AerospikeClusterStatus(
+        status.phase().map(_ -> headline.state().text()).orElse(""),
+        status
+            .progress()
+            .filter(_ -> headline.state() == Headline.State.UPDATING)
+            .filter(
+                _ ->
+                    status
+                        .problem(Category.WAITING)
+                        .or(() -> status.problem(Category.EXPECTED_WAIT))
+                        .or(() -> status.problem(Category.RETRYING))
+                        .isEmpty())
+            .map(ChangeProgress::summary)
+            .orElseGet(headline::text),
+        status.problems().stream().map(ProblemStatus::of).toList(),
         status.phase().map(ClusterPhase::text).orElse(""),
         status.phaseReason(),
         status.size(),
@@ -110,13 +129,11 @@ public record AerospikeClusterStatus(
         status.selector(),
         status.aerospikeConfig(),
         status.appliedSpec(),
-        status.acceptedSpec(),
         status.operatorVersion(),
         status.lastReconcileTime(),
         status.aerospikeClusterSize(),
         status.migration().map(MigrationStatusEntry::of),
         status.progress().map(ProgressStatus::of),
-        StatusMaps.mapValues(status.members(), MemberStatus::of),
         status.pendingRestartPods(),
         status.operatorState().operation().map(OperationStatusEntry::of),
         status.templateSnapshot().map(TemplateSnapshotStatus::of),
@@ -125,7 +142,7 @@ public record AerospikeClusterStatus(
         status.seedsEndpoint(),
         /* endpoints= */ List.of(),
         CircuitBreakerStatus.of(status.breaker()),
-        DisruptionStatus.of(status.operatorState()),
+        InternalStatus.of(status),
         status.restarts().stream().map(RestartEntry::of).toList(),
         StatusMaps.mapValues(status.namespaces(), NamespaceStatusEntry::of),
         status.lastBackup().map(LastBackupStatus::of));
@@ -148,7 +165,9 @@ public record AerospikeClusterStatus(
         .selector(selector)
         .aerospikeConfig(aerospikeConfig)
         .appliedSpec(appliedSpec)
-        .acceptedSpec(acceptedSpec)
+        .acceptedSpec(internal.acceptedSpec())
+        .milestones(internal.toMilestones())
+        .problems(problems.stream().flatMap(problem -> problem.toDomain().stream()).toList())
         .operatorVersion(operatorVersion)
         .lastReconcileTime(lastReconcileTime)
         .aerospikeClusterSize(aerospikeClusterSize)
@@ -157,10 +176,11 @@ public record AerospikeClusterStatus(
         .failedReconcileCount(failedReconcileCount)
         .lastReconcileError(lastReconcileError)
         .breaker(circuitBreaker.toDomain())
-        .members(StatusMaps.mapValues(members, MemberStatus::toDomain))
+        .members(StatusMaps.mapValues(internal.members(), MemberStatus::toDomain))
         .pendingRestartPods(pendingRestartPods)
         .operatorState(
-            disruption
+            internal
+                .disruption()
                 .map(DisruptionStatus::toDomain)
                 .orElse(PersistedOperatorState.EMPTY)
                 .withOperation(operationStatus.flatMap(OperationStatusEntry::toDomain)))

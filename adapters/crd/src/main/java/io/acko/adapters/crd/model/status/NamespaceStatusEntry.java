@@ -1,8 +1,8 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.acko.domain.status.CapacityProblem;
 import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,17 +19,24 @@ record NamespaceStatusEntry(
     @JsonPropertyDescription("Names of up to ten sets that have reached their quota.")
         List<String> fullSets,
     @JsonPropertyDescription("Why writes may soon be rejected. Absent while there is enough room.")
-        Optional<String> warning) {
+        Optional<String> warning,
+    @JsonPropertyDescription(
+            "Records in the cluster, without replicas. Updated with other fields, or when it changes by 10% and at least 1000.")
+        long records,
+    @JsonPropertyDescription("Partitions that the nodes have left to send or receive.")
+        long migratingPartitions) {
 
   static NamespaceStatusEntry of(NamespaceStatus status) {
     return new NamespaceStatusEntry(
         status.usedPercent(),
         status.limitPercent(),
         status.totalBytes(),
-        status.stopWrites().map(CapacityProblem::text),
+        status.stopWrites().map(Reason::text),
         status.stopWritesPods(),
         status.fullSets(),
-        status.warning().map(CapacityProblem::text));
+        status.warning().map(Reason::text),
+        status.records(),
+        status.migratingPartitions());
   }
 
   NamespaceStatus toDomain() {
@@ -37,9 +44,11 @@ record NamespaceStatusEntry(
         usedPercent,
         limitPercent,
         totalBytes,
-        stopWrites.flatMap(CapacityProblem::of),
+        stopWrites.flatMap(Reason::of),
         stopWritesPods,
         fullSets,
-        warning.flatMap(CapacityProblem::of));
+        warning.flatMap(Reason::of),
+        records,
+        migratingPartitions);
   }
 }

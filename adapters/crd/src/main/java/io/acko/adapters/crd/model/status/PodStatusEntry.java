@@ -52,7 +52,8 @@ record PodStatusEntry(
     @JsonPropertyDescription("Time since which the pod has not been ready.")
         Optional<Instant> unstableSince,
     @JsonPropertyDescription("Number of partitions that the Aerospike node has left to migrate.")
-        Optional<Long> migratingPartitions) {
+        Optional<Long> migratingPartitions,
+    @JsonPropertyDescription("Version that the server reports.") Optional<String> serverVersion) {
 
   /** One changed parameter, as ACKO reports it. */
   record ChangeEntry(
@@ -96,7 +97,8 @@ record PodStatusEntry(
         pod.lastRestart().map(last -> last.reason().text()).orElse(""),
         pod.lastRestart().map(LastRestart::at),
         pod.unstableSince(),
-        pod.migratingPartitions());
+        pod.migratingPartitions(),
+        pod.serverVersion());
   }
 
   PodStatus toDomain() {
@@ -119,6 +121,7 @@ record PodStatusEntry(
         nodeID,
         clusterName,
         accessEndpoints,
-        migratingPartitions);
+        migratingPartitions,
+        serverVersion);
   }
 }

@@ -9,13 +9,17 @@ import java.util.List;
 record PossibleDataLossStatus(
     @JsonPropertyDescription("The affected Aerospike namespaces.") List<String> namespaces,
     @JsonPropertyDescription("The pods that lost their storage.") List<String> pods,
-    @JsonPropertyDescription("Time at which the loss was first observed.") Instant time) {
+    @JsonPropertyDescription("Time at which the loss was first observed.") Instant time,
+    @JsonPropertyDescription(
+            "Whether the storage was kept, so that only unflushed writes are affected.")
+        boolean onlyRecentWrites) {
 
   static PossibleDataLossStatus of(PossibleDataLoss loss) {
-    return new PossibleDataLossStatus(loss.namespaces(), loss.pods(), loss.time());
+    return new PossibleDataLossStatus(
+        loss.namespaces(), loss.pods(), loss.time(), loss.onlyRecentWrites());
   }
 
   PossibleDataLoss toDomain() {
-    return new PossibleDataLoss(namespaces, pods, time);
+    return new PossibleDataLoss(namespaces, pods, time, onlyRecentWrites);
   }
 }

@@ -2,14 +2,17 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.state.dynamicconfig.ConfigDrift;
 import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The reason and message for a dynamic configuration change that failed. */
-record DynamicConfigFailure(String reason, String message) {
+/** Describes a dynamic configuration change that failed. */
+final class DynamicConfigProblems {
+  private DynamicConfigProblems() {}
 
   /** Returns the failure if the change was rolled back or its rollback has failed. */
-  static Optional<DynamicConfigFailure> of(StatusInput input) {
+  static Optional<Problem> of(StatusInput input) {
     return input
         .operatorState()
         .dynamicConfig()
@@ -21,15 +24,14 @@ record DynamicConfigFailure(String reason, String message) {
                       rollout.attempts() > 1 ? rollbackFailed(input, rollout) : Optional.empty();
                   case RESTORED ->
                       Optional.of(
-                          new DynamicConfigFailure(
-                              "DynamicConfigRejected",
+                          new Problem(
+                              Reason.DYNAMIC_CONFIG_REJECTED,
                               "The dynamic configuration change was rolled back: "
                                   + rejections(rollout)));
                 });
   }
 
-  private static Optional<DynamicConfigFailure> rollbackFailed(
-      StatusInput input, DynamicConfigRollout rollout) {
+  private static Optional<Problem> rollbackFailed(StatusInput input, DynamicConfigRollout rollout) {
     String drift =
         ConfigDrift.of(input.observed(), rollout).stream()
             .map(ConfigDrift::text)
@@ -37,8 +39,8 @@ record DynamicConfigFailure(String reason, String message) {
     return drift.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new DynamicConfigFailure(
-                "RollbackFailed",
+            new Problem(
+                Reason.ROLLBACK_FAILED,
                 "The rollback of a dynamic configuration change failed and is being retried: "
                     + drift));
   }

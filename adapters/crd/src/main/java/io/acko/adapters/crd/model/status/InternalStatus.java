@@ -1,0 +1,48 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.adapters.crd.model.spec.FreeForm;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Milestones;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/** The operator's bookkeeping. It is not part of the API. */
+record InternalStatus(
+    @JsonPropertyDescription(
+            "The last valid spec, which protects the pods while the spec is not applied. Absent while it equals appliedSpec.")
+        @SchemaFrom(type = FreeForm.class)
+        Optional<JsonObject> acceptedSpec,
+    @JsonPropertyDescription(
+            "Aerospike nodes that have joined the cluster, by pod name. A pod that the operator restarts is absent until it has joined again.")
+        Map<String, MemberStatus> members,
+    @JsonPropertyDescription("State that the operator keeps to restart and remove pods safely.")
+        Optional<DisruptionStatus> disruption,
+    @JsonPropertyDescription("Time at which the cluster last became ready or unready.")
+        Optional<Instant> readinessChangeTime,
+    @JsonPropertyDescription("Start of the rolling restart that is in progress.")
+        Optional<Instant> restartStartTime,
+    @JsonPropertyDescription("Whether spec.bootstrap has ended. Absent without that field.")
+        Optional<Boolean> bootstrapEnded,
+    @JsonPropertyDescription("Whether a ServiceMonitor or PrometheusRule may exist.")
+        boolean hasMonitoringObjects) {
+  static InternalStatus of(ClusterStatus status) {
+    Milestones milestones = status.milestones();
+    return new InternalStatus(
+        status.acceptedSpec(),
+        StatusMaps.mapValues(status.members(), MemberStatus::of),
+        DisruptionStatus.of(status.operatorState()),
+        milestones.readinessChange(),
+        milestones.restartStart(),
+        milestones.bootstrapEnded(),
+        milestones.hasMonitoringObjects());
+  }
+
+  Milestones toMilestones() {
+    return new Milestones(
+        readinessChangeTime, restartStartTime, bootstrapEnded, hasMonitoringObjects);
+  }
+}

@@ -1,0 +1,200 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.disruption.DisruptionGuard;
+import io.acko.domain.disruption.EvictionChecks;
+import io.acko.domain.disruption.FailedSafetyCheck;
+import io.acko.domain.disruption.LostPodChecks;
+import io.acko.domain.disruption.SafetyContext;
+import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds why a change cannot start or finish. */
+final class ChangeProblems {
+  /** After this time a wait is reported as overdue. No safety check is skipped. */
+  private static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
+
+  /** Fewer failures in a row are common, and need nobody. */
+  private static final int LASTING_FAILURES = 3;
+
+  private ChangeProblems() {}
+
+  /** Returns what blocks the next disruption. */
+  static Optional<Problem> blocked(StatusInput input) {
+    Optional<Disruption> started =
+        input
+            .operatorState()
+            .journal()
+            .current()
+            .filter(entry -> entry.stage() == Disruption.Stage.STARTED);
+    return lostPod(input)
+        .or(
+            () ->
+                started.isPresent()
+                    ? restartFailure(input, started.get())
+                    : input
+                        .firstWait()
+                        .filter(wait -> wait.condition() == ConditionType.DISRUPTION_BLOCKED));
+  }
+
+  /** Reported first, because every other disruption waits for the lost pod. */
+  static Optional<Problem> lostPod(StatusInput input) {
+    for (NodeOutage outage : LostPodChecks.candidates(input.observed(), input.operatorState())) {
+      if (DisruptionGuard.check(input.safety(), LostPodChecks.request(outage))
+          instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
+        String pod = outage.pod().name();
+        Problem node = outage.problem(input.observed());
+        String message =
+            "Replacement of %s is waiting: %s. %s"
+                .formatted(pod, blockers.getFirst().message(), Problem.describe(List.of(node)));
+        return Optional.of(
+            new Problem(blockers.getFirst().check().reason(), pod, message)
+                .withAction(node.action()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Reports recreated pods that fail to start, because the next pod would fail too. */
+  private static Optional<Problem> restartFailure(StatusInput input, Disruption disruption) {
+    return input.observed().pods().stream()
+        .filter(pod -> disruption.pods().containsKey(pod.name()) && !pod.terminating())
+        .filter(
+            pod ->
+                !pod.awaitsNode()
+                    || PendingPods.severityOfWait(pod, input.now()) != Problem.Severity.INFO)
+        .flatMap(pod -> pod.problem().map(text -> startFailure(pod, text)).stream())
+        .reduce((first, next) -> first + "; " + next)
+        .map(
+            text ->
+                new Problem(
+                    Reason.RESTART_FAILED,
+                    "No other pod is restarted until this is fixed: " + text));
+  }
+
+  private static String startFailure(ObservedPod pod, String problem) {
+    return pod.name()
+        + " fails to start: "
+        + problem
+        + (pod.awaitsNode() ? "; " + PendingPods.remedy(pod) + ", or revert the change" : "");
+  }
+
+  /**
+   * The operator cannot see a drain that waits, so it reports the refusal all the time. The command
+   * in the message must be valid under {@code next}, the status that contains it.
+   */
+  static Optional<Problem> refusedDrains(StatusInput input, ClusterStatus next) {
+    ObservedCluster observed = input.inEffect();
+    ClusterStatus status =
+        observed.resource().status().toBuilder()
+            .appliedSpec(next.appliedSpec())
+            .milestones(next.milestones())
+            .build();
+    SafetyContext context =
+        SafetyContext.of(
+            observed.withResource(observed.resource().withStatus(status)),
+            input.operatorState(),
+            input.now());
+    return new EvictionChecks(context)
+        .refusal()
+        .map(message -> new Problem(Reason.EVICTION_WOULD_LOSE_DATA, message));
+  }
+
+  static Optional<Problem> overdue(StatusInput input, Optional<Problem> blocked, String activity) {
+    boolean waits = blocked.filter(wait -> !wait.is(Category.EXPECTED_WAIT)).isPresent();
+    return overdueAt(waits ? input.before() : ClusterStatus.NONE, input.operatorState())
+        .filter(time -> !input.now().isBefore(time))
+        .map(
+            _ ->
+                "Waiting for more than %d minutes: %s"
+                    .formatted(
+                        OVERDUE_AFTER.toMinutes(), blocked.map(Problem::message).orElse(activity)))
+        .map(message -> new Problem(Reason.DISRUPTION_OVERDUE, message));
+  }
+
+  /** Returns when the wait in the status, or the oldest open disruption, becomes overdue. */
+  static Optional<Instant> overdueAt(ClusterStatus status, PersistedOperatorState state) {
+    return Stream.concat(
+            status
+                .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+                .filter(_ -> status.problem(Category.EXPECTED_WAIT).isEmpty())
+                .map(Condition::lastTransitionTime)
+                .stream(),
+            state.journal().active().stream().map(Disruption::startTime))
+        .min(Instant::compareTo)
+        .map(time -> time.plus(OVERDUE_AFTER));
+  }
+
+  /** Returns the failure that has opened the breaker, or that is being retried. */
+  static Optional<Problem> failure(StatusInput input) {
+    if (input.breaker().opening().isPresent()) {
+      return input.breaker().opening().map(open -> breakerOpen(input, open));
+    }
+
+    return input
+        .retries()
+        .problem()
+        .or(
+            () ->
+                Optional.of(new Problem(Reason.RECONCILE_ERROR, input.breaker().message()))
+                    .filter(_ -> PhaseCalculator.isRetrying(input)))
+        .map(
+            problem -> problem.is(Category.RETRYING) ? retried(problem, input.breaker()) : problem);
+  }
+
+  private static Problem retried(Problem problem, CircuitBreaker breaker) {
+    return problem
+        .withAction(RemediationHints.action(breaker).orElse(problem.action()))
+        .withSeverity(
+            breaker.state().failures() < LASTING_FAILURES
+                ? Problem.Severity.INFO
+                : Problem.Severity.WARNING);
+  }
+
+  /**
+   * The subject is the pod whose server opened the breaker, so that its recovery starts a trial.
+   */
+  private static Problem breakerOpen(StatusInput input, BreakerOpenState open) {
+    Optional<Failure> opener = Optional.of(new Failure.PodFailed(open.reason(), open.message()));
+    String pod =
+        input.observed().pods().stream()
+            .filter(candidate -> PodFailures.rejection(input.observed(), candidate).equals(opener))
+            .map(ObservedPod::name)
+            .findFirst()
+            .or(
+                () ->
+                    input
+                        .before()
+                        .problem(Category.BREAKER_OPEN)
+                        .filter(
+                            _ ->
+                                input.before().breaker().openCount() == input.breaker().openCount())
+                        .map(Problem::subject))
+            .orElse("");
+    Reason reason =
+        switch (open.cause()) {
+          case PERMANENT_ERROR -> Reason.PERMANENT_ERROR;
+          case CONSECUTIVE_FAILURES -> Reason.CONSECUTIVE_FAILURES;
+        };
+    return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
+  }
+}

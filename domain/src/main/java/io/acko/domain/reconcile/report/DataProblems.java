@@ -1,0 +1,141 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the records that are lost, unavailable or short of replicas. */
+final class DataProblems {
+  private DataProblems() {}
+
+  /** While an outage lasts, the advice is that for its cause, so the two cannot conflict. */
+  static List<Problem> of(StatusInput input, List<Problem> podProblems) {
+    Optional<Problem> cause = podProblems.stream().filter(Problem::needsPerson).findFirst();
+    Optional<Problem> loss =
+        input.operatorState().possibleDataLoss().map(found -> loss(input, found));
+    Optional<Problem> lostNodes =
+        lostNodes(input, podProblems).filter(_ -> loss.filter(DataProblems::isOutage).isEmpty());
+    return Stream.concat(loss.stream(), lostNodes.stream())
+        .map(
+            problem ->
+                cause
+                    .filter(_ -> isOutage(problem))
+                    .map(pod -> problem.withAction(pod.action()))
+                    .orElse(problem))
+        .toList();
+  }
+
+  private static boolean isOutage(Problem problem) {
+    return problem.severity() == Problem.Severity.CRITICAL;
+  }
+
+  private static Problem loss(StatusInput input, PossibleDataLoss loss) {
+    String namespaces = String.join(", ", loss.namespaces());
+    String pods = String.join(", ", loss.pods());
+    if (loss.onlyRecentWrites()) {
+      return new Problem(
+          Reason.RECENT_WRITES_MAY_BE_LOST,
+          namespaces,
+          "Recent writes to namespace %s may be lost: %s crashed, were killed or lost power together"
+              .formatted(namespaces, pods));
+    }
+    DisruptionState state = input.operatorState().disruption();
+    Problem.Severity whileItLasts =
+        isPlanned(input) && isAccepted(input, loss.namespaces())
+            ? Problem.Severity.INFO
+            : Problem.Severity.CRITICAL;
+    boolean lasts =
+        !state.lostNodes().isEmpty()
+            && state.lastStable().filter(stable -> stable.since().isAfter(loss.time())).isEmpty();
+    return new Problem(
+            Reason.RECORDS_MAY_BE_LOST,
+            namespaces,
+            "Records of namespace %s may be lost: %s had stopped without keeping the data"
+                .formatted(namespaces, pods))
+        .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING);
+  }
+
+  private static boolean isPlanned(StatusInput input) {
+    DisruptionState state = input.operatorState().disruption();
+    return state.lostNodes().keySet().stream().allMatch(state.journal()::restarts)
+        && input.observed().pods().stream().noneMatch(DataProblems::hasFailed);
+  }
+
+  private static boolean isAccepted(StatusInput input, List<String> namespaces) {
+    return namespaces.stream().allMatch(DataLossOverride.of(input.observed().resource())::covers);
+  }
+
+  private static boolean hasReturned(StatusInput input, List<Problem> podProblems, String pod) {
+    return input.observed().pod(pod).filter(ObservedPod::isServerReady).isPresent()
+        && podProblems.stream()
+            .noneMatch(problem -> problem.is(Category.MEMBER) && problem.subject().equals(pod));
+  }
+
+  private static Optional<Problem> lostNodes(StatusInput input, List<Problem> podProblems) {
+    ClusterResource resource = input.inEffect().resource();
+    DisruptionState state = input.operatorState().disruption();
+    Set<String> lost = state.lostNodes().keySet();
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    String pods = String.join(", ", lost);
+    // A node stays listed as lost until the migrations after its return have ended.
+    long absent = lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).count();
+    List<String> withoutReplica =
+        state.lastStable().stream()
+            .flatMap(stable -> stable.storage().replicas().entrySet().stream())
+            .filter(replicas -> replicas.getValue() <= absent)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (withoutReplica.isEmpty()) {
+      return Optional.of(
+          new Problem(
+              Reason.NODES_LOST,
+              "Aerospike nodes that left since the cluster was last stable: " + pods));
+    }
+    String message = "Some records may have no replica outside " + pods;
+
+    Optional<String> downtime =
+        RestartDowntime.describe(input.observed().resource(), state)
+            .or(
+                () ->
+                    Optional.of("You have accepted that")
+                        .filter(_ -> isAccepted(input, withoutReplica)))
+            .filter(_ -> isPlanned(input));
+    if (downtime.isPresent()) {
+      return Optional.of(
+          new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get())
+              .withSeverity(Problem.Severity.INFO));
+    }
+    Set<String> inMemory =
+        NonPersistentNamespaces.causes(resource.spec(), resource.names()).keySet();
+    boolean persistent = Collections.disjoint(withoutReplica, inMemory);
+    return Optional.of(
+        new Problem(
+            Reason.RECORDS_UNAVAILABLE,
+            message
+                + (persistent
+                    ? ", and return only with their PVCs"
+                    : ", and are lost if those servers stop or have stopped")));
+  }
+
+  /** A server that fails after its planned restart loses the writes that it had not flushed. */
+  private static boolean hasFailed(ObservedPod pod) {
+    return pod.server() == ServerContainerState.UNKNOWN
+        || (pod.server() == ServerContainerState.ENDED && !pod.terminating());
+  }
+}

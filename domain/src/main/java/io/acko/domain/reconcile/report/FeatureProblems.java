@@ -1,0 +1,182 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.topology.AccessAddressResolver;
+import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the problems of optional features: monitoring, network policy, access addresses and
+ * backups.
+ */
+final class FeatureProblems {
+  private FeatureProblems() {}
+
+  static List<Problem> of(StatusInput input) {
+    ObservedCluster observed = input.inEffect();
+    List<Problem> all = new ArrayList<>(monitoring(input));
+    observed
+        .resource()
+        .spec()
+        .networking()
+        .policyKind()
+        .filter(observed.kubernetes().unserved()::contains)
+        .ifPresent(
+            kind ->
+                all.add(
+                    missingCrd(kind)
+                        .withAction(
+                            "install the CRD and let the operator list it, or set spec.networkPolicyConfig.type to kubernetes")));
+    observed.pods().stream()
+        .filter(pod -> pod.network().needsAdvertisedAddresses())
+        .forEach(pod -> addresses(observed, pod, input.now()).ifPresent(all::add));
+    backup(observed).ifPresent(all::add);
+    return all;
+  }
+
+  /**
+   * Returns whether the next reconcile must read the monitoring objects, even if only to delete
+   * them.
+   */
+  static boolean hasMonitoringObjects(StatusInput input) {
+    ClusterResource resource = input.observed().resource();
+    return !desiredMonitoring(resource).isEmpty()
+        || (input.before().milestones().hasMonitoringObjects()
+            && Stream.of(resource.names().serviceMonitor(), resource.names().prometheusRule())
+                .map(input.observed().kubernetes().unwatched()::of)
+                .anyMatch(
+                    lookup ->
+                        lookup instanceof ObjectLookup.Failed
+                            || (lookup instanceof ObjectLookup.Found(ObservedObject object)
+                                && resource.manages(object))));
+  }
+
+  private static List<ObjectRef> desiredMonitoring(ClusterResource resource) {
+    List<ObjectRef> refs = new ArrayList<>();
+    if (resource.spec().monitoring().isScraped()) {
+      refs.add(resource.names().serviceMonitor());
+    }
+    if (resource.spec().monitoring().hasAlerts()) {
+      refs.add(resource.names().prometheusRule());
+    }
+    return refs;
+  }
+
+  private static List<Problem> monitoring(StatusInput input) {
+    Optional<Problem> unwritten =
+        input
+            .retries()
+            .monitoringProblem()
+            .map(write -> new Problem(Reason.MONITORING_FAILED, write.subject(), write.message()))
+            // A write that was not retried is not known to work again.
+            .or(
+                () ->
+                    input
+                        .before()
+                        .problem(Reason.MONITORING_FAILED)
+                        .filter(_ -> !(input.mode() instanceof ReconcileMode.Active)));
+    return unwritten.isPresent()
+        ? List.of(unwritten.get())
+        : desiredMonitoring(input.observed().resource()).stream()
+            .filter(input.observed().kubernetes().unwatched().objects()::containsKey)
+            .flatMap(ref -> lookup(input.observed(), ref).stream())
+            .toList();
+  }
+
+  private static Optional<Problem> lookup(ObservedCluster observed, ObjectRef ref) {
+    return switch (observed.kubernetes().unwatched().of(ref)) {
+      case ObjectLookup.Found(ObservedObject object) when !observed.resource().manages(object) ->
+          Optional.of(
+              new Problem(
+                  Reason.MONITORING_FAILED,
+                  ref.toString(),
+                  ref + " exists but is not owned by this cluster, so it is not modified"));
+      case ObjectLookup.Found _, ObjectLookup.Absent _ -> Optional.empty();
+      case ObjectLookup.KindUnknown _ ->
+          Optional.of(
+              missingCrd(ref.kind())
+                  .withAction(
+                      "install the Prometheus Operator CRDs; the resource is then created within a minute"));
+      case ObjectLookup.Failed(String why) ->
+          Optional.of(
+              new Problem(
+                  Reason.MONITORING_FAILED, ref.toString(), ref + " cannot be read: " + why));
+    };
+  }
+
+  private static Problem missingCrd(ObjectKind kind) {
+    return new Problem(
+        Reason.CRD_NOT_INSTALLED, kind.kind(), "The CRD for " + kind.kind() + " is not installed");
+  }
+
+  private static Optional<Problem> addresses(
+      ObservedCluster observed, ObservedPod pod, Instant now) {
+    String advertised = pod.network().advertisedAddresses().orElse("");
+    return switch (new AccessAddressResolver(observed).of(pod)) {
+      case Reading.Unknown<String>(String why) when pod.awaitsAddresses() ->
+          Optional.of(
+              new Problem(
+                      Reason.ADDRESS_UNKNOWN, pod.name(), pod.name() + " waits to start: " + why)
+                  .withSeverity(PendingPods.severityOfWait(pod, now)));
+      case Reading.Known<String>(String current)
+          when !advertised.isEmpty() && !pairs(current).equals(pairs(advertised)) ->
+          Optional.of(
+              new Problem(
+                  Reason.ADDRESS_CHANGED,
+                  pod.name(),
+                  "%s advertises %s to clients, but its address is now %s"
+                      .formatted(pod.name(), advertised, current)));
+      case Reading.Known<String> _, Reading.Unknown<String> _ -> Optional.empty();
+    };
+  }
+
+  private static List<String> pairs(String addresses) {
+    return Stream.of(addresses.split(" ", -1)).sorted().toList();
+  }
+
+  /**
+   * Judges by the newest backup with a result. One failed attempt is none, because a retry follows.
+   */
+  private static Optional<Problem> backup(ObservedCluster observed) {
+    return observed.kubernetes().backups().stream()
+        .filter(BackupResource.Backup.class::isInstance)
+        .map(BackupResource.Backup.class::cast)
+        .filter(backup -> !backup.metadata().deleting())
+        .filter(
+            backup ->
+                backup.status().phase() == BackupPhase.COMPLETED
+                    || backup.attempts().breaker().state().failures() > 1)
+        .max(BackupResource.OLDEST_FIRST)
+        .filter(backup -> backup.status().phase() != BackupPhase.COMPLETED)
+        .map(backup -> backupFailure(backup.metadata().name(), backup.attempts().breaker()));
+  }
+
+  private static Problem backupFailure(String name, CircuitBreaker breaker) {
+    return new Problem(
+            Reason.BACKUP_FAILED,
+            name,
+            "AerospikeBackup " + name + " has failed: " + breaker.message())
+        .withAction(
+            RemediationHints.action(breaker).orElse("fix the cause in the message")
+                + (breaker.opening().isPresent()
+                    ? ", then back up again"
+                    : "; the operator keeps retrying"));
+  }
+}

@@ -1,0 +1,59 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Milestones;
+import io.acko.domain.status.RestartReason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Updates the {@link Milestones} after a reconcile. */
+final class MilestoneTracker {
+  private MilestoneTracker() {}
+
+  static Milestones of(StatusInput input, ClusterHealth health, boolean ready) {
+    Milestones before = input.before().milestones();
+    Instant now = input.now().truncatedTo(ChronoUnit.SECONDS);
+    boolean wasReady = input.before().trueCondition(ConditionType.READY).isPresent();
+    return new Milestones(
+        before.readinessChange().filter(_ -> ready == wasReady).or(() -> Optional.of(now)),
+        before
+            .restartStart()
+            .or(() -> startedRestart(input).map(_ -> now))
+            .filter(_ -> !isRestartFinished(input, health)),
+        BootstrapState.of(input.inEffect()).map(BootstrapState::hasEnded),
+        FeatureProblems.hasMonitoringObjects(input));
+  }
+
+  /** A recorded restart can still be cancelled, so it counts only once a pod has been removed. */
+  static Optional<RestartReason> startedRestart(StatusInput input) {
+    return Stream.of(input.operatorState(), input.before().operatorState())
+        .flatMap(state -> state.journal().current().stream())
+        .filter(
+            current ->
+                input.removedPod() || DisruptionProgress.hasStarted(current, input.observed()))
+        .findFirst()
+        .map(Disruption::type)
+        .filter(DisruptionType.Restart.class::isInstance)
+        .flatMap(RestartHistory::reason);
+  }
+
+  /** Does not wait for ignored pods, which may never start. */
+  private static boolean isRestartFinished(StatusInput input, ClusterHealth health) {
+    DisruptionState state = input.operatorState().disruption();
+    Set<String> ignored = input.safety().ignored();
+    return state.journal().current().isEmpty()
+        && state.lostNodes().isEmpty()
+        && ignored.containsAll(health.outdated())
+        && health.unobservedStatefulSet().isEmpty()
+        && health.ready() + ignored.size() >= health.desired()
+        && !PhaseCalculator.isOperating(input.operatorState());
+  }
+}

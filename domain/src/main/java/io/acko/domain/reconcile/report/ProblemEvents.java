@@ -1,0 +1,152 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.ClusterEvent.Severity;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates one Warning for each new problem that needs a person, and the events for their ends. */
+final class ProblemEvents {
+  private final ClusterStatus before;
+  private final ClusterStatus after;
+
+  ProblemEvents(ClusterStatus before, ClusterStatus after) {
+    this.before = before;
+    this.after = after;
+  }
+
+  /** Pods that get the same problem together share one event. */
+  List<ClusterEvent> events() {
+    Stream<Problem> started =
+        after.problems().stream()
+            .filter(Problem::needsPerson)
+            .filter(problem -> isNew(problem) && !hasOtherEvent(problem));
+    Stream<Problem> ended =
+        before.problems().stream()
+            .filter(problem -> hasEndEvent(problem) && !isOpen(problem, after));
+    return Stream.concat(byReason(started).map(this::start), byReason(ended).map(this::end))
+        .toList();
+  }
+
+  private boolean isNew(Problem problem) {
+    if (problem.is(Category.DATA_LOSS) && !lossTime(before).equals(lossTime(after))) {
+      return true;
+    }
+    return hasEndEvent(problem)
+        ? !isOpen(problem, before)
+        : before.problems().stream().noneMatch(problem::isSameAs);
+  }
+
+  /**
+   * The breaker has its own events. After a correction, a rejected pod crashes until it is
+   * replaced.
+   */
+  private boolean hasOtherEvent(Problem problem) {
+    boolean rejected =
+        Stream.of(before, after)
+            .anyMatch(status -> status.problem(Reason.REJECTED_BY_AEROSPIKE).isPresent());
+    return switch (problem.reason().category()) {
+      case BREAKER_OPEN, RETRYING -> true;
+      case POD -> rejected || after.problem(Reason.RESTART_FAILED).isPresent();
+      case BLOCKED ->
+          problem.reason() == Reason.SCALE_DOWN_ROLLED_BACK
+              || (rejected && problem.reason() == Reason.RESTART_FAILED);
+      default -> false;
+    };
+  }
+
+  private ClusterEvent start(List<Problem> problems) {
+    Problem first = problems.getFirst();
+    String name =
+        first
+            .reason()
+            .category()
+            .event()
+            .or(() -> RolloutEvents.deferralReason(after).filter(_ -> first.is(Category.BLOCKED)))
+            .orElse(first.reason().text());
+    String prefix = first.is(Category.POD) ? first.reason().text() + ": " : "";
+
+    String kind = hasEndEvent(first) ? first.reason().category().name() : first.reason().text();
+    return new ClusterEvent(
+        Severity.WARNING,
+        name,
+        prefix + Problem.describe(problems),
+        kind + "/" + subjects(problems) + "/" + occasion(first));
+  }
+
+  /** A crash loop, and a write that fails now and then, are reported once per generation. */
+  private String occasion(Problem problem) {
+    if (problem.is(Category.POD)
+        || problem.is(Category.OPTIONAL_OBJECT)
+        || problem.reason() == Reason.PROTECTION_DEGRADED) {
+      return String.valueOf(after.observedGeneration());
+    }
+    // The deadline is the same in a stale and a current status.
+    return ChangeProblems.overdueAt(before, before.operatorState())
+        .filter(_ -> problem.reason() == Reason.DISRUPTION_OVERDUE)
+        .map(Instant::toString)
+        .orElse(EventFactory.lastStatusWrite(before));
+  }
+
+  private ClusterEvent end(List<Problem> problems) {
+    Reason reason = problems.getFirst().reason();
+    String message = problems.stream().map(this::describeEnd).collect(Collectors.joining("; "));
+    String name = reason.category().endEvent().orElseThrow();
+    return new ClusterEvent(
+        Severity.NORMAL,
+        name,
+        message,
+        name + "/" + subjects(problems) + "/" + EventFactory.lastStatusWrite(before));
+  }
+
+  private String describeEnd(Problem problem) {
+    String subject = problem.subject();
+    if (problem.is(Category.MEMBER)) {
+      return subject
+          + (after.members().containsKey(subject)
+              ? " is a member of the Aerospike cluster again"
+              : " was removed from its StatefulSet and is no longer expected");
+    }
+    return "Namespace "
+        + subject
+        + (problem.is(Category.STOP_WRITES)
+            ? " is no longer in stop-writes"
+            : " has enough room again");
+  }
+
+  private static boolean hasEndEvent(Problem problem) {
+    return problem.reason().category().endEvent().isPresent();
+  }
+
+  /** Between its two events, a problem may change its reason. */
+  private static boolean isOpen(Problem problem, ClusterStatus status) {
+    return status.problems().stream()
+        .anyMatch(
+            other ->
+                other.is(problem.reason().category()) && other.subject().equals(problem.subject()));
+  }
+
+  private static Optional<Instant> lossTime(ClusterStatus status) {
+    return status.operatorState().possibleDataLoss().map(PossibleDataLoss::time);
+  }
+
+  private static Stream<List<Problem>> byReason(Stream<Problem> problems) {
+    return problems
+        .collect(Collectors.groupingBy(Problem::reason, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream();
+  }
+
+  private static String subjects(List<Problem> problems) {
+    return problems.stream().map(Problem::subject).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,99 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.disruption.ForeignNodes;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Collects all problems of a cluster. Everything that reports one derives from this list. */
+final class ProblemFinder {
+  /** These limit the size of the status. */
+  private static final int MAX_WARNINGS = 10;
+
+  private static final int MESSAGE_BYTES = 8192;
+
+  private ProblemFinder() {}
+
+  /**
+   * Returns the problems, most severe first.
+   *
+   * @param next the new status, which has no problems and no conditions yet
+   */
+  static List<Problem> find(
+      StatusInput input, ClusterHealth health, List<Problem> pods, ClusterStatus next) {
+    List<Problem> all = new ArrayList<>(pods);
+    all.addAll(DataProblems.of(input, pods));
+    all.addAll(CapacityProblems.of(health.namespaces()));
+    all.addAll(FeatureProblems.of(input));
+    all.addAll(notes(input, health));
+    ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
+        .ifPresent(message -> all.add(new Problem(Reason.FOREIGN_NODE, message)));
+
+    Optional<Problem> blocked = ChangeProblems.blocked(input);
+    blocked.or(() -> ChangeProblems.refusedDrains(input, next)).ifPresent(all::add);
+    ChangeProblems.overdue(input, blocked, next.phaseReason()).ifPresent(all::add);
+    ChangeProblems.failure(input).ifPresent(all::add);
+    DynamicConfigProblems.of(input).ifPresent(all::add);
+    input
+        .firstWait()
+        .filter(wait -> wait.condition() == ConditionType.DEGRADED)
+        .ifPresent(all::add);
+    input
+        .protectionFailure()
+        .or(
+            () ->
+                input
+                    .retries()
+                    .protectionProblem()
+                    .map(write -> new Problem(Reason.PROTECTION_DEGRADED, write.message())))
+        .ifPresent(all::add);
+    input
+        .unfinishedBootstrap()
+        .filter(state -> state.stage() == BootstrapState.Stage.FAILED)
+        .ifPresent(state -> all.add(new Problem(Reason.BOOTSTRAP_FAILED, state.message())));
+    return all.stream().sorted(Problem.BY_URGENCY).map(ProblemFinder::shortened).toList();
+  }
+
+  /** Repeats the admission warnings, because the webhook may be disabled. */
+  private static List<Problem> notes(StatusInput input, ClusterHealth health) {
+    List<Problem> notes = new ArrayList<>();
+    if (!input.warnings().isEmpty()) {
+      String shown =
+          input.warnings().stream()
+              .limit(MAX_WARNINGS)
+              .map(ValidationFinding::text)
+              .collect(Collectors.joining("; "));
+      int more = input.warnings().size() - MAX_WARNINGS;
+      notes.add(
+          new Problem(
+              Reason.VALIDATION_WARNING, more > 0 ? shown + "; and " + more + " more" : shown));
+    }
+    if (input.observed().resource().spec().hasAccessControl()) {
+      notes.add(
+          new Problem(
+              Reason.EDITION_UNSUPPORTED,
+              "spec.aerospikeAccessControl has no effect, because Community Edition has no users or roles"));
+    }
+    if (!health.revisionPending().isEmpty()) {
+      notes.add(
+          new Problem(
+              Reason.OPERATOR_UPGRADED,
+              "Pods created by an older operator version or under other admission policies: "
+                  + String.join(", ", health.revisionPending())));
+    }
+    return notes;
+  }
+
+  private static Problem shortened(Problem problem) {
+    String message = TextTruncation.truncate(problem.message(), MESSAGE_BYTES);
+    return new Problem(
+        problem.reason(), problem.severity(), problem.subject(), message, problem.action());
+  }
+}

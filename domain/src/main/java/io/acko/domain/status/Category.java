@@ -1,0 +1,72 @@
+package io.acko.domain.status;
+
+import static io.acko.domain.status.Problem.Severity.CRITICAL;
+import static io.acko.domain.status.Problem.Severity.INFO;
+import static io.acko.domain.status.Problem.Severity.WARNING;
+
+import java.util.Optional;
+
+/** How the problems of each {@link Reason} are reported: severity, condition and events. */
+public enum Category {
+  DATA_LOSS(WARNING, ConditionType.DATA_AT_RISK),
+  DATA_UNAVAILABLE(CRITICAL, ConditionType.DATA_AT_RISK),
+  FOREIGN_NODE(CRITICAL, ConditionType.DATA_AT_RISK),
+  STOP_WRITES(CRITICAL, ConditionType.STOP_WRITES, "StopWrites", "StopWritesEnded"),
+  BREAKER_OPEN(CRITICAL, ConditionType.STALLED),
+  BOOTSTRAP(CRITICAL, ConditionType.STALLED),
+  NODE(WARNING, ConditionType.DEGRADED),
+  /** A change waits for a decision of the user. */
+  BLOCKED(WARNING, ConditionType.DISRUPTION_BLOCKED),
+  POD(WARNING, ConditionType.DEGRADED, "PodFailed", ""),
+  MEMBER(WARNING, ConditionType.DEGRADED, "", "MembershipRestored"),
+  DYNAMIC_CONFIG(WARNING, ConditionType.DYNAMIC_CONFIG_DEGRADED, "DynamicConfigDegraded", ""),
+  RETRYING(WARNING, ConditionType.DEGRADED),
+  OTHER(WARNING, ConditionType.DEGRADED),
+  CAPACITY(WARNING, ConditionType.DEGRADED, "CapacityLow", "CapacityRecovered"),
+  OPTIONAL_OBJECT(WARNING, ConditionType.DEGRADED),
+  FEWER_REPLICAS(INFO, ConditionType.DATA_AT_RISK),
+  /** A change waits for something that usually ends by itself, and can become overdue. */
+  WAITING(INFO, ConditionType.DISRUPTION_BLOCKED),
+  /** A wait that ends by a known time, or delays no change of the spec. It is never overdue. */
+  EXPECTED_WAIT(INFO, ConditionType.DISRUPTION_BLOCKED),
+  /** A step of a change. It explains the phase, and is not listed as a problem. */
+  PROGRESS(INFO, ConditionType.RECONCILING),
+  SPEC_WARNING(INFO, ConditionType.SPEC_WARNINGS),
+  ACCESS_CONTROL(INFO, ConditionType.ACL_SYNCED),
+  REVISION(INFO, ConditionType.REVISION_PENDING);
+
+  private final Problem.Severity severity;
+  private final ConditionType condition;
+  private final String event;
+  private final String endEvent;
+
+  Category(Problem.Severity severity, ConditionType condition) {
+    this(severity, condition, "", "");
+  }
+
+  Category(Problem.Severity severity, ConditionType condition, String event, String endEvent) {
+    this.severity = severity;
+    this.condition = condition;
+    this.event = event;
+    this.endEvent = endEvent;
+  }
+
+  /** Returns the usual severity. */
+  public Problem.Severity severity() {
+    return severity;
+  }
+
+  public ConditionType condition() {
+    return condition;
+  }
+
+  /** Returns the reason of the Warning event; empty if it is that of the problem. */
+  public Optional<String> event() {
+    return Optional.of(event).filter(name -> !name.isEmpty());
+  }
+
+  /** Returns the reason of the Normal event at the end of a problem; empty if there is none. */
+  public Optional<String> endEvent() {
+    return Optional.of(endEvent).filter(name -> !name.isEmpty());
+  }
+}

@@ -1,0 +1,25 @@
+package io.acko.domain.status;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What later reconciles need to know about the cluster's past, so that none has to read a
+ * condition.
+ *
+ * @param readinessChange when the cluster last became ready or unready
+ * @param restartStart present from the first pod of a rolling restart until the cluster is stable
+ *     after the last
+ * @param bootstrapEnded empty if the spec has no {@code bootstrap}
+ * @param hasMonitoringObjects whether a ServiceMonitor or PrometheusRule may exist. They are not
+ *     watched
+ */
+public record Milestones(
+    Optional<Instant> readinessChange,
+    Optional<Instant> restartStart,
+    Optional<Boolean> bootstrapEnded,
+    boolean hasMonitoringObjects) {
+  /** Nothing is recorded. */
+  public static final Milestones NONE =
+      new Milestones(Optional.empty(), Optional.empty(), Optional.empty(), false);
+}

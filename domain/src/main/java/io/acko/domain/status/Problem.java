@@ -1,0 +1,98 @@
+package io.acko.domain.status;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Something that is wrong with a cluster, or that a change waits for (ADR 0090).
+ *
+ * @param subject the name of the pod, namespace or object; empty for the whole cluster
+ * @param message what was observed. It is for people, and no decision reads it
+ * @param action the one thing to do about it
+ */
+public record Problem(
+    Reason reason, Severity severity, String subject, String message, String action) {
+  /** Most severe first. A loss in the past is reported for a day, and must hide no new problem. */
+  public static final Comparator<Problem> BY_URGENCY =
+      Comparator.comparing(Problem::severity)
+          .thenComparing(
+              problem -> problem.is(Category.DATA_LOSS) && problem.severity == Severity.WARNING)
+          .thenComparing(Problem::reason)
+          .thenComparing(Problem::subject);
+
+  /** How urgently a problem needs a person. */
+  public enum Severity {
+    /** Records are lost or unavailable, writes are rejected, or the spec cannot be applied. */
+    CRITICAL,
+    /** The cluster needs a person soon. */
+    WARNING,
+    /** The problem ends by itself, or does no harm. */
+    INFO;
+
+    /** Returns the name in the status and in alerts. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Creates a problem with the severity and the action of its reason. */
+  public Problem(Reason reason, String subject, String message) {
+    this(reason, reason.category().severity(), subject, message, reason.action());
+  }
+
+  /** Creates a problem of the whole cluster. */
+  public Problem(Reason reason, String message) {
+    this(reason, "", message);
+  }
+
+  public boolean is(Category category) {
+    return reason.category() == category;
+  }
+
+  public ConditionType condition() {
+    return reason.category().condition();
+  }
+
+  public boolean needsPerson() {
+    return severity != Severity.INFO;
+  }
+
+  /** Returns whether the problem says why a pod does not serve. */
+  public boolean concernsPod() {
+    return is(Category.NODE) || is(Category.POD) || is(Category.MEMBER);
+  }
+
+  public Problem withSeverity(Severity other) {
+    return new Problem(reason, other, subject, message, action);
+  }
+
+  public Problem withAction(String other) {
+    return new Problem(reason, severity, subject, message, other);
+  }
+
+  /** Returns whether both are one problem at two times. Its message may have changed. */
+  public boolean isSameAs(Problem other) {
+    return reason == other.reason
+        && subject.equals(other.subject)
+        && needsPerson() == other.needsPerson();
+  }
+
+  /** Returns the messages, with each action once after the messages that share it. */
+  public static String describe(List<Problem> problems) {
+    return problems.stream()
+        .map(Problem::action)
+        .distinct()
+        .map(
+            action ->
+                problems.stream()
+                        .filter(problem -> problem.action.equals(action))
+                        .map(Problem::message)
+                        .distinct()
+                        .collect(Collectors.joining("; "))
+                    + "; "
+                    + action)
+        .collect(Collectors.joining(" | "));
+  }
+}

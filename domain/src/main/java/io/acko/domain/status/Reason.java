@@ -1,0 +1,643 @@
+package io.acko.domain.status;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The table of all problems of a cluster, most urgent first. The condition, the event, the log
+ * line, the alert and the entry of {@code acko explain} all derive from a row and its {@link
+ * Category}.
+ */
+public enum Reason {
+  RECORDS_MAY_BE_LOST(
+      "RecordsMayBeLost",
+      Category.DATA_LOSS,
+      "as many Aerospike nodes lost their storage as a namespace had replicas; this is reported for 24 hours",
+      "check the records and restore missing ones from a backup; this report ends 24 hours after the loss"),
+  RECENT_WRITES_MAY_BE_LOST(
+      "RecentWritesMayBeLost",
+      Category.DATA_LOSS,
+      "all replicas of some records were killed together, before they had flushed their last writes; this is reported for 24 hours",
+      "repeat or check the writes of the last seconds before the failure; this report ends after 24 hours"),
+  RECORDS_UNAVAILABLE(
+      "RecordsUnavailable",
+      Category.DATA_UNAVAILABLE,
+      "so many Aerospike nodes have left that some records may have no running replica, but their storage is not known to be lost",
+      "wait until these nodes have rejoined"),
+  FOREIGN_NODE(
+      "ForeignNode",
+      Category.FOREIGN_NODE,
+      "an Aerospike node that is not a pod of this cluster has joined it, or has the node-id of a pod",
+      "find it with asinfo -v peers-clear-std, then stop it or change its cluster-name"),
+  DATA_USED_PCT(
+      "DataUsedPct",
+      Category.STOP_WRITES,
+      "the used storage of a namespace has reached stop-writes-used-pct",
+      "raise data-size, filesize or that limit, or add nodes"),
+  DATA_AVAIL_PCT(
+      "DataAvailPct",
+      Category.STOP_WRITES,
+      "the free blocks of a namespace are below stop-writes-avail-pct",
+      "raise data-size or filesize, add nodes, or delete records"),
+  INDEXES_MEMORY_BUDGET(
+      "IndexesMemoryBudget",
+      Category.STOP_WRITES,
+      "the indexes of a namespace exceed indexes-memory-budget",
+      "raise the budget, add nodes, or delete records"),
+  SYSTEM_MEMORY(
+      "SystemMemory",
+      Category.STOP_WRITES,
+      "system memory usage exceeds stop-writes-sys-memory-pct",
+      "raise the memory limit of the pods, or add nodes"),
+  LIMIT_REACHED(
+      "LimitReached",
+      Category.STOP_WRITES,
+      "a server is in stop-writes, but its usage has fallen since it checked its limits",
+      "search the server log for 'breached stop-writes limit'"),
+  CLOCK_SKEW(
+      "ClockSkew",
+      Category.STOP_WRITES,
+      "the clock skew between the Aerospike nodes is too large for writes",
+      "synchronize the clocks of the Kubernetes nodes"),
+  OUT_OF_FREE_BLOCKS(
+      "OutOfFreeBlocks",
+      Category.STOP_WRITES,
+      "a namespace has only the blocks left that are reserved for defragmentation, so writes fail",
+      "raise data-size or filesize, which may skip a refill; if the restart waits, add nodes or delete records"),
+  SET_QUOTA(
+      "SetQuota",
+      Category.STOP_WRITES,
+      "a set has reached stop-writes-count or stop-writes-size",
+      "raise the quota, or delete records of the set"),
+  PERMANENT_ERROR(
+      "PermanentError",
+      Category.BREAKER_OPEN,
+      "the spec cannot be applied, and retrying would not help",
+      "fix the error in the message; a spec change is retried immediately"),
+  CONSECUTIVE_FAILURES(
+      "ConsecutiveFailures",
+      Category.BREAKER_OPEN,
+      "too many consecutive reconciles failed, so retries are suspended for a while",
+      "fix the error in the message, then set the annotation acko.io/force-reconcile=true to retry now"),
+  BOOTSTRAP_FAILED(
+      "BootstrapFailed",
+      Category.BOOTSTRAP,
+      "the restore of spec.bootstrap has failed, so the cluster may lack its data",
+      "fix the cause in the message and retry the AerospikeRestore, or keep the present data with the annotation acko.io/skip-bootstrap"),
+  KUBERNETES_NODE_DOWN(
+      "KubernetesNodeDown",
+      Category.NODE,
+      "a pod or its volume is on a Kubernetes node that is not Ready",
+      "restore the node, or follow the command in the message"),
+  RESTART_FAILED(
+      "RestartFailed",
+      Category.BLOCKED,
+      "the first restarted pod did not become ready, so the rolling restart has stopped",
+      "correct or revert the spec; the failed pod is then recreated"),
+  LAST_REPLICA(
+      "LastReplica",
+      Category.BLOCKED,
+      "some data would lose its last replica, or its updates while the only replica is down",
+      "raise the replication-factor, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  CAPACITY_THRESHOLD(
+      "CapacityThreshold",
+      Category.BLOCKED,
+      "without the pod, the other Aerospike nodes would reach an eviction threshold and delete records that have a TTL",
+      "add pods, raise the threshold with spec.enableDynamicConfigUpdate, or list the namespace in spec.lifecycle.cacheNamespaces"),
+  TOO_MANY_NODES_LOST(
+      "TooManyNodesLost",
+      Category.BLOCKED,
+      "the number of lost Aerospike nodes has reached the replication factor",
+      "restore them with their storage, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  UNREADY_POD_MAY_HOLD_DATA(
+      "UnreadyPodMayHoldData",
+      Category.BLOCKED,
+      "an unready pod that is to be removed may hold the last replica of some data",
+      "repair the pod, or accept its loss with spec.rackConfig.maxIgnorablePods"),
+  ISOLATED_NODE_HAS_DATA(
+      "IsolatedNodeHasData",
+      Category.BLOCKED,
+      "the Aerospike node to restart is isolated and may hold the only replica of some data",
+      "repair the network or DNS so that it rejoins, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  LOST_SERVER_STILL_RUNNING(
+      "LostServerStillRunning",
+      Category.BLOCKED,
+      "a pod's Kubernetes node is unreachable, but its server still responds or is a cluster member",
+      "restore the kubelet's connection to the API server, or shut the node down"),
+  VOLUME_ON_LOST_NODE(
+      "VolumeOnLostNode",
+      Category.BLOCKED,
+      "a lost pod has a volume that its old server may still write to, or that the operator may not delete",
+      "restore the node, or follow the command in the message once the node is shut down"),
+  RECORDS_ON_LOST_NODE(
+      "RecordsOnLostNode",
+      Category.BLOCKED,
+      "a lost pod may hold the only replica of some records",
+      "restore the node, or accept the loss with the command in the message"),
+  AWAITING_CANARY_APPROVAL(
+      "AwaitingCanaryApproval",
+      Category.BLOCKED,
+      "the canary pod is ready, and the rolling restart is waiting for approval",
+      "check the pod, then run the command in the condition's message, or revert the change"),
+  RESTART_INEFFECTIVE(
+      "RestartIneffective",
+      Category.BLOCKED,
+      "a restarted pod is still outdated, so the operator does not restart it again for the same revision",
+      "stop mutating admission from changing the pod's acko.io annotations or its ConfigMap volume, then delete the pod"),
+  EPHEMERAL_DATA(
+      "EphemeralData",
+      Category.BLOCKED,
+      "the pod's ephemeral storage may hold data that a restart would lose",
+      "back the data up, then delete the pod manually"),
+  REPLICAS_INCOMPLETE(
+      "ReplicasIncomplete",
+      Category.BLOCKED,
+      "a node ran out of free blocks and may lack some writes, and the pod that has them would be emptied or removed",
+      "delete records that have returned after a crash again, or restart all pods once without a refill, or write those records again, or accept the loss with the command in the message"),
+  DATA_NOT_PERSISTED(
+      "DataNotPersisted",
+      Category.BLOCKED,
+      "hibernation would lose a namespace whose data is not on a PVC, is on PVCs that are being deleted, or has cold-start-empty",
+      "cancel the hibernation, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  METADATA_NOT_PERSISTED(
+      "MetadataNotPersisted",
+      Category.BLOCKED,
+      "hibernation would lose index definitions and UDFs, because pods with an older template do not store them on a PVC",
+      "unset spec.lifecycle.hibernated, run acko restart and hibernate again, or set spec.validationPolicy.skipWorkDirValidate to accept the loss"),
+  RESUME_NOT_POSSIBLE(
+      "ResumeNotPossible",
+      Category.BLOCKED,
+      "with OrderedReady, a rack that still has several pods could not resume from hibernation",
+      "unset spec.lifecycle.hibernated until each rack has one pod"),
+  INSUFFICIENT_NODES(
+      "InsufficientNodes",
+      Category.BLOCKED,
+      "fewer Aerospike nodes would remain than replication-factor or min-cluster-size requires",
+      "keep spec.size at or above every replication-factor and min-cluster-size"),
+  INSUFFICIENT_CAPACITY(
+      "InsufficientCapacity",
+      Category.BLOCKED,
+      "the Aerospike nodes lack the capacity for a removed pod's data or for a higher replication-factor",
+      "delete records, or revert the change and repeat it after you have added storage or pods"),
+  SPEC_WOULD_LOSE_DATA(
+      "SpecWouldLoseData",
+      Category.BLOCKED,
+      "the spec is not applied because it would lose the data of a namespace",
+      "restore the namespace, its storage and its replication factor, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  STALE_PVC(
+      "StalePVC",
+      Category.BLOCKED,
+      "a new pod would start on a PVC that an earlier pod left behind",
+      "delete the PVC, or allow its reuse with the annotation acko.io/reuse-pvcs"),
+  NO_ELIGIBLE_NODE(
+      "NoEligibleNode",
+      Category.BLOCKED,
+      "a pod must leave a blocked Kubernetes node, but no other node can run it",
+      "fix the cause in the message, or remove the node from spec.k8sNodeBlockList"),
+  TEMPLATE_UNAVAILABLE(
+      "TemplateUnavailable",
+      Category.BLOCKED,
+      "the template in spec.templateRef is unavailable, so nothing is applied",
+      "create the template, or copy its values into the spec and remove templateRef"),
+  RECORDS_MISSING(
+      "RecordsMissing",
+      Category.BLOCKED,
+      "records were missing after a scale-down, so the removed pod is being restored",
+      "find the cause before you scale down again"),
+  SCALE_DOWN_ROLLED_BACK(
+      "ScaleDownRolledBack",
+      Category.BLOCKED,
+      "a scale-down was rolled back because records were missing; the pod stays until the spec changes",
+      "check the data, in which deleted records may have returned; then revert the scale-down in the spec and request it again"),
+  NODE_HISTORY_UNKNOWN(
+      "NodeHistoryUnknown",
+      Category.BLOCKED,
+      "the cluster was never observed complete, so earlier node losses are unknown",
+      "bring all Aerospike nodes up once, or delete the failed pod manually"),
+  REJECTED_BY_AEROSPIKE(
+      "RejectedByAerospike",
+      Category.POD,
+      "the Aerospike server rejects its configuration at startup; the message quotes the server",
+      "correct spec.aerospikeConfig or the rack's override"),
+  OOM_KILLED(
+      "OOMKilled",
+      Category.POD,
+      "a container was killed because it ran out of memory",
+      "raise the memory limit of the container"),
+  IMAGE_PULL_FAILED(
+      "ImagePullFailed",
+      Category.POD,
+      "the image of a container cannot be pulled",
+      "check the image name and imagePullSecrets; kubectl describe pod shows the registry's response"),
+  MOUNT_FAILED(
+      "MountFailed",
+      Category.POD,
+      "a volume of a pod cannot be mounted",
+      "check the pod's PVCs, Secrets and ConfigMaps; kubectl describe pod names the volume"),
+  LIVENESS_PROBE_FAILED(
+      "LivenessProbeFailed",
+      Category.POD,
+      "the kubelet killed a container, because its liveness probe had failed",
+      "wait for the pod to rejoin; if this repeats, raise its CPU request and read kubectl logs --previous"),
+  SERVER_NOT_RESPONDING(
+      "ServerNotResponding",
+      Category.POD,
+      "a server that had joined still runs, but responds neither to the operator nor to the probe inside its pod",
+      "raise the CPU request if its Kubernetes node is busy; otherwise wait, because the liveness probe restarts a hung server within minutes"),
+  NODE_RESTARTED(
+      "NodeRestarted",
+      Category.POD,
+      "the containers of a pod ended, because their Kubernetes node or its container runtime restarted",
+      "wait for the pod to rejoin, and find out why its Kubernetes node restarted"),
+  CONTAINER_KILLED(
+      "ContainerKilled",
+      Category.POD,
+      "a container was killed, and the kubelet reports no lack of memory",
+      "run kubectl describe pod, and check the kernel log of its Kubernetes node"),
+  CONTAINER_CRASHED(
+      "ContainerCrashed",
+      Category.POD,
+      "a container keeps terminating for a reason that does not follow from the spec alone",
+      "read the container's log with kubectl logs --previous"),
+  POD_NOT_CREATED(
+      "PodNotCreated",
+      Category.POD,
+      "the API server rejects a pod or its PVC, for example because of a ResourceQuota, Pod Security, a webhook or a missing ServiceAccount",
+      "correct the spec or the namespace's quota or policy; the StatefulSet controller retries within 17 minutes"),
+  NO_IPV4_ADDRESS(
+      "NoIPv4Address",
+      Category.POD,
+      "a pod has only an IPv6 address, but Aerospike Community Edition requires IPv4",
+      "use an IPv4 or dual-stack Kubernetes cluster"),
+  POD_NOT_STARTED(
+      "PodNotStarted",
+      Category.POD,
+      "a pod cannot be scheduled, or a container cannot be created",
+      "run kubectl describe pod for the details"),
+  POD_PENDING(
+      "PodPending",
+      Category.POD,
+      "a pod waits for a Kubernetes node, a volume or the deletion of an earlier object",
+      "fix the cause in the message"),
+  MEMBER_UNREACHABLE(
+      "MemberUnreachable",
+      Category.MEMBER,
+      "an Aerospike node that had joined the cluster does not respond to the operator",
+      "run kubectl describe pod: failed probes mean that the server hangs or lacks CPU; without them, check its Kubernetes node, the network and the NetworkPolicies"),
+  MEMBER_LEFT(
+      "MemberLeft",
+      Category.MEMBER,
+      "the pod or the server of an Aerospike node has stopped, and the node has not joined again",
+      "wait for the pod; if it does not return, see kubectl describe pod"),
+  MEMBER_SPLIT(
+      "MemberSplit",
+      Category.MEMBER,
+      "an Aerospike node responds, but is not in one cluster with the majority of the nodes",
+      "check the network between the pods and that each gets CPU, and do not delete the pod"),
+  DYNAMIC_CONFIG_REJECTED(
+      "DynamicConfigRejected",
+      Category.DYNAMIC_CONFIG,
+      "an Aerospike node rejected a dynamic configuration change, which is rolled back",
+      "correct or revert the parameter"),
+  ROLLBACK_FAILED(
+      "RollbackFailed",
+      Category.DYNAMIC_CONFIG,
+      "a dynamic configuration change could not be rolled back, so the Aerospike nodes have different values",
+      "check the logs of the pods named in the message; the operator keeps retrying"),
+  RECONCILE_ERROR(
+      "ReconcileError",
+      Category.RETRYING,
+      "a reconcile has failed for a transient reason, and is retried with backoff",
+      "fix the error in the message if it persists"),
+  PROTECTION_DEGRADED(
+      "ProtectionDegraded",
+      Category.OTHER,
+      "a write that protects the pods, such as a PDB update, fails, is throttled or has no effect",
+      "fix the error in the message, and do not drain Kubernetes nodes until then"),
+  DISRUPTION_OVERDUE(
+      "DisruptionOverdue",
+      Category.OTHER,
+      "a pod restart or removal has been waiting for 30 minutes",
+      "remove the cause in the message; safety checks never time out"),
+  DELETION_PROTECTED(
+      "DeletionProtected",
+      Category.OTHER,
+      "the cluster was deleted, but deletion protection keeps it running",
+      "unset spec.lifecycle.deletionProtection to let the deletion continue"),
+  WRITE_CONFLICT(
+      "WriteConflict",
+      Category.OTHER,
+      "the writes of an object keep conflicting with those of another client",
+      "find the other writer in the managedFields of the object"),
+  WRITE_INEFFECTIVE(
+      "WriteIneffective",
+      Category.OTHER,
+      "an object differs from the desired state after each write",
+      "exclude the object from the mutating webhook or the controller that changes it"),
+  ADDRESS_UNKNOWN(
+      "AddressUnknown",
+      Category.OTHER,
+      "a Kubernetes node or a Service has no address of the requested type",
+      "assign such an address, or use another access type"),
+  ADDRESS_CHANGED(
+      "AddressChanged",
+      Category.OTHER,
+      "an access address has changed since the pod started",
+      "restart the pod to advertise the new address"),
+  BACKUP_FAILED(
+      "BackupFailed",
+      Category.OTHER,
+      "the last backup has failed",
+      "fix the cause in the message, then retry that AerospikeBackup or wait for the next"),
+  NEARLY_FULL(
+      "NearlyFull",
+      Category.CAPACITY,
+      "a namespace has reached 80% of the usage at which writes stop",
+      "raise data-size or filesize, add nodes, or delete records"),
+  INDEXES_NEARLY_FULL(
+      "IndexesNearlyFull",
+      Category.CAPACITY,
+      "the indexes of a namespace have reached 80% of indexes-memory-budget",
+      "raise the budget, or add nodes"),
+  NO_ROOM_FOR_NODE_LOSS(
+      "NoRoomForNodeLoss",
+      Category.CAPACITY,
+      "after the loss of one node, its data would put the others into stop-writes",
+      "add nodes, or raise data-size, filesize or indexes-memory-budget"),
+  CRD_NOT_INSTALLED(
+      "CRDNotInstalled",
+      Category.OPTIONAL_OBJECT,
+      "the spec needs a Cilium or Prometheus Operator CRD that is not installed",
+      "install the CRD named in the message, or disable the feature"),
+  MONITORING_FAILED(
+      "MonitoringFailed",
+      Category.OPTIONAL_OBJECT,
+      "a ServiceMonitor, PrometheusRule or metrics Service cannot be read or written",
+      "fix the error in the message; the database is not affected"),
+  NODES_LOST(
+      "NodesLost",
+      Category.FEWER_REPLICAS,
+      "some Aerospike nodes have left since the cluster was last stable, so some data has fewer replicas",
+      "do not delete any other pod until the cluster is stable"),
+  GENERATION_NOT_OBSERVED(
+      "GenerationNotObserved",
+      Category.WAITING,
+      "the status does not reflect the latest spec yet",
+      "wait a few seconds"),
+  PAUSED(
+      "Paused",
+      Category.WAITING,
+      "the cluster is paused or being deleted, so no pod is disrupted",
+      "run acko resume NAME, or remove spec.paused"),
+  DISRUPTION_IN_PROGRESS(
+      "DisruptionInProgress",
+      Category.WAITING,
+      "another disruption of this cluster is in progress",
+      "wait; the message names its pods"),
+  STATEFUL_SET_NOT_OBSERVED(
+      "StatefulSetNotObserved",
+      Category.WAITING,
+      "the StatefulSet controller has not observed the latest change",
+      "check the StatefulSet and kube-controller-manager"),
+  TARGET_POD_NOT_READY(
+      "TargetPodNotReady",
+      Category.WAITING,
+      "the pod to restart is not ready",
+      "check the pod; an unhealthy pod is replaced instead"),
+  POD_UP_TO_DATE(
+      "PodUpToDate",
+      Category.WAITING,
+      "the pod already matches the spec, so a replacement would be identical",
+      "correct the spec, or delete the pod manually"),
+  POD_HEALTHY(
+      "PodHealthy",
+      Category.WAITING,
+      "the pod is a healthy cluster member and needs no replacement",
+      "no action needed"),
+  POD_STATE_UNKNOWN(
+      "PodStateUnknown",
+      Category.WAITING,
+      "it is unknown whether Aerospike is running in the pod, for example because its Kubernetes node is down",
+      "restore the Kubernetes node, or delete the pod once you are sure that Aerospike has stopped"),
+  WAITING_FOR_LOST_NODE(
+      "WaitingForLostNode",
+      Category.WAITING,
+      "a pod's Kubernetes node is lost, but not yet for spec.lifecycle.replaceLostPodsAfter",
+      "wait until the time in the message, or restore the node"),
+  POD_NOT_READY(
+      "PodNotReady",
+      Category.WAITING,
+      "another pod is not ready or is terminating",
+      "repair the pod named in the message"),
+  POD_TERMINATING(
+      "PodTerminating",
+      Category.WAITING,
+      "a deleted pod is still terminating",
+      "check for a finalizer or an unreachable Kubernetes node"),
+  TOO_FEW_SERVERS(
+      "TooFewServers",
+      Category.WAITING,
+      "without the ignored pods, fewer than two Aerospike nodes remain, so stability cannot be verified",
+      "repair the pods, or lower spec.rackConfig.maxIgnorablePods"),
+  AEROSPIKE_UNREACHABLE(
+      "AerospikeUnreachable",
+      Category.WAITING,
+      "an Aerospike node does not respond, so its health is unknown",
+      "check its log, and the network policies between the operator and port 3000"),
+  DUPLICATE_NODE_ID(
+      "DuplicateNodeId",
+      Category.WAITING,
+      "two Aerospike nodes have the same node-id, so neither can join the cluster",
+      "remove node-id from the configuration, so that each pod gets its own"),
+  CLUSTER_SIZE_MISMATCH(
+      "ClusterSizeMismatch",
+      Category.WAITING,
+      "an Aerospike node reports a cluster size that differs from the number of pods",
+      "wait a moment after a change; if it persists, check for a network partition"),
+  CLUSTER_INTEGRITY(
+      "ClusterIntegrity",
+      Category.WAITING,
+      "an Aerospike node reports that known members are missing",
+      "wait for them to rejoin, or repair the network"),
+  SERVER_NOT_MEMBER(
+      "ServerNotMember",
+      Category.WAITING,
+      "an Aerospike node has not joined any cluster",
+      "compare its cluster-name and heartbeat settings with the other nodes"),
+  REBALANCE_PENDING(
+      "RebalancePending",
+      Category.WAITING,
+      "partitions have not been rebalanced since the last membership change",
+      "wait a few seconds"),
+  PARTITIONS_MIGRATING(
+      "PartitionsMigrating",
+      Category.WAITING,
+      "partitions are migrating between Aerospike nodes",
+      "wait; migrate-threads and migrate-sleep control the speed"),
+  CLUSTER_KEY_MISMATCH(
+      "ClusterKeyMismatch",
+      Category.WAITING,
+      "the Aerospike nodes report different cluster keys, so the cluster is split",
+      "repair the network between them"),
+  CLUSTER_UNSTABLE(
+      "ClusterUnstable",
+      Category.WAITING,
+      "an Aerospike node reports that the cluster is not stable",
+      "wait; if it persists, check its log"),
+  CLUSTER_KEY_UNCHANGED(
+      "ClusterKeyUnchanged",
+      Category.WAITING,
+      "an Aerospike node has left, and the others have not detected it yet",
+      "wait about three seconds"),
+  NAMESPACE_MISMATCH(
+      "NamespaceMismatch",
+      Category.WAITING,
+      "a namespace is missing or configured differently on some Aerospike nodes",
+      "use the same namespaces and replication factors in all racks"),
+  REPLICATION_FACTOR_CHANGES(
+      "ReplicationFactorChanges",
+      Category.WAITING,
+      "the pod would restart with a different replication factor, which stalls migrations",
+      "wait until the running nodes have the new value; the message shows what blocks it"),
+  STOP_WRITES(
+      "StopWrites",
+      Category.WAITING,
+      "a namespace rejects writes, so only a change that adds room restarts pods",
+      "add room as the message says, for example with a larger data-size or filesize"),
+  CLOCK_SKEW_TOO_LARGE(
+      "ClockSkewTooLarge",
+      Category.WAITING,
+      "the clocks of the Aerospike nodes differ too much",
+      "synchronize the clocks of the Kubernetes nodes"),
+  UPDATED_POD_NOT_READY(
+      "UpdatedPodNotReady",
+      Category.WAITING,
+      "a pod with the desired revision is not Ready, for example because of a sidecar, so the rolling restart or scale-down has stopped",
+      "fix or remove the container that is not ready, or revert the change"),
+  RECORD_COUNT_UNKNOWN(
+      "RecordCountUnknown",
+      Category.WAITING,
+      "the record count is unavailable, so data loss could not be detected",
+      "repair the Aerospike node named in the message"),
+  HIBERNATING(
+      "Hibernating",
+      Category.WAITING,
+      "the pods are being stopped for hibernation",
+      "wait until the phase is Hibernated"),
+  RESUMING(
+      "Resuming",
+      Category.WAITING,
+      "the pods are starting after hibernation and waiting for each other",
+      "wait; the message names any pod that does not return"),
+  REPLICATION_FACTOR_UNKNOWN(
+      "ReplicationFactorUnknown",
+      Category.WAITING,
+      "the replication factor is changing, and its value on a running Aerospike node is unknown",
+      "repair the Aerospike node named in the message"),
+  RUNTIME_CONFIG_UNKNOWN(
+      "RuntimeConfigUnknown",
+      Category.WAITING,
+      "a dynamic change is waiting because an Aerospike node has not reported its configuration",
+      "repair the Aerospike node named in the message"),
+  DEFERRED(
+      "Deferred",
+      Category.WAITING,
+      "a step must be retried later, for example because a PDB denied an eviction",
+      "wait for the retry; if it persists, fix the cause in the message"),
+  OUTSIDE_MAINTENANCE_WINDOW(
+      "OutsideMaintenanceWindow",
+      Category.EXPECTED_WAIT,
+      "ready pods are disrupted only during a maintenance window, and none is open",
+      "wait for the next window, or change spec.maintenanceWindows"),
+  BACKUP_IN_PROGRESS(
+      "BackupInProgress",
+      Category.EXPECTED_WAIT,
+      "a planned restart, a scale-down or hibernation waits for a running backup or restore, at most until the deadline of its Job",
+      "wait, or delete the AerospikeBackup or AerospikeRestore to continue now"),
+  EVICTION_WOULD_LOSE_DATA(
+      "EvictionWouldLoseData",
+      Category.EXPECTED_WAIT,
+      "the PDB refuses node drains, because the eviction of a pod could lose acknowledged writes",
+      "remove the cause in the message, run its command before each eviction, or list the namespace in spec.lifecycle.cacheNamespaces"),
+  CONFIRMING_STABILITY(
+      "ConfirmingStability",
+      Category.PROGRESS,
+      "the operator checks stability a second time before it disrupts a pod",
+      "wait a few seconds"),
+  APPLYING_DYNAMIC_CONFIG(
+      "ApplyingDynamicConfig",
+      Category.PROGRESS,
+      "a dynamic configuration change is being applied to the running Aerospike nodes",
+      "no action needed"),
+  OPERATION_IN_PROGRESS(
+      "OperationInProgress",
+      Category.PROGRESS,
+      "an operation is waiting for its pods to become ready",
+      "wait; the message names the pods"),
+  PREFLIGHT_RUNNING(
+      "PreflightRunning",
+      Category.PROGRESS,
+      "a short-lived pod is testing the change before any pod is restarted",
+      "wait; if it takes long, run kubectl describe on the pod that the message names"),
+  DELETING_STATEFUL_SETS(
+      "DeletingStatefulSets",
+      Category.PROGRESS,
+      "a deleted cluster waits for its StatefulSets to go",
+      "wait; if it persists, check the pods for finalizers"),
+  DELETING_PVCS(
+      "DeletingPVCs",
+      Category.PROGRESS,
+      "a deleted cluster waits for its PVCs to go",
+      "wait; if it persists, check the PVCs for finalizers"),
+  VALIDATION_WARNING(
+      "ValidationWarning",
+      Category.SPEC_WARNING,
+      "the spec is accepted but has validation warnings",
+      "follow the advice in the message"),
+  EDITION_UNSUPPORTED(
+      "EditionUnsupported",
+      Category.ACCESS_CONTROL,
+      "spec.aerospikeAccessControl is ignored, because Community Edition has no access control",
+      "remove it, and restrict access with spec.networkPolicyConfig"),
+  OPERATOR_UPGRADED(
+      "OperatorUpgraded",
+      Category.REVISION,
+      "some pods were created by an older operator version, or before mutating admission changed their template",
+      "no action needed; they get the new pod template at their next restart");
+
+  private final String text;
+  private final Category category;
+  private final String meaning;
+  private final String action;
+
+  Reason(String text, Category category, String meaning, String action) {
+    this.text = text;
+    this.category = category;
+    this.meaning = meaning;
+    this.action = action;
+  }
+
+  /** Returns the name used in the Kubernetes API. */
+  public String text() {
+    return text;
+  }
+
+  public Category category() {
+    return category;
+  }
+
+  /** Returns the general explanation, as a clause without a full stop. */
+  public String meaning() {
+    return meaning;
+  }
+
+  /** Returns what to do, unless a problem has more precise advice. */
+  public String action() {
+    return action;
+  }
+
+  /** Parses a reason; empty for one that only another operator version knows. */
+  public static Optional<Reason> of(String text) {
+    return Stream.of(values()).filter(reason -> reason.text.equals(text)).findFirst();
+  }
+}
