@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.aerospike.data;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ public final class Migrator {
   private final MigrationRate pace;
   private final long key;
   private final TreeMap<NodeId, Sender> senders = new TreeMap<>();
+  private final List<PartitionTable> ownTables = new ArrayList<>();
   private boolean stopped;
 
   /** The outgoing migrations of one node. */
@@ -33,6 +35,7 @@ public final class Migrator {
 
   /** Queues all migrations and starts one sender per thread. */
   public void begin(Collection<PartitionTable> tables) {
+    ownTables.addAll(tables);
     for (PartitionTable table : tables) {
       for (Partition partition : table.partitions()) {
         if (!partition.isDone()) {
@@ -63,6 +66,15 @@ public final class Migrator {
     }
   }
 
+  private boolean takesPart(NodeNamespace member) {
+    return member.node().isRunning() && !hasOtherKey(member);
+  }
+
+  /** An isolated node can form its own cluster before this one notices, and then ignores it. */
+  private boolean hasOtherKey(NodeNamespace member) {
+    return member.node().isRunning() && !ownTables.contains(member.partitionTable());
+  }
+
   private Sender handler(NodeId node) {
     return senders.computeIfAbsent(node, _ -> new Sender());
   }
@@ -91,7 +103,7 @@ public final class Migrator {
 
   /** If the receiver is at its limit, the sender waits. */
   private void offer(Migration migration) {
-    if (stopped || !migration.from().node().isRunning() || !migration.to().node().isRunning()) {
+    if (stopped || !takesPart(migration.from()) || !takesPart(migration.to())) {
       return;
     }
     Sender receiver = handler(migration.to().node().id());
@@ -123,7 +135,7 @@ public final class Migrator {
   private void finish(Migration migration) {
     NodeNamespace from = migration.from();
     NodeNamespace to = migration.to();
-    if (stopped || !from.node().isRunning() || !to.node().isRunning()) {
+    if (stopped || !takesPart(from) || !takesPart(to)) {
       return;
     }
     Partition partition = migration.partition();
@@ -180,7 +192,9 @@ public final class Migrator {
   }
 
   private void allDone(Partition partition) {
-    if (!stopped && partition.isDone()) {
+    if (!stopped
+        && partition.isDone()
+        && partition.sequence().stream().noneMatch(this::hasOtherKey)) {
       partition.finalMaster().counters().signals -= partition.witnesses();
       Rebalance.settle(partition, key);
     }
