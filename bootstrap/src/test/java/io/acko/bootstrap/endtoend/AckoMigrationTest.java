@@ -83,7 +83,7 @@ class AckoMigrationTest {
           .contains("unchanged  demo-0-0 demo-0-1")
           .contains("namespace test: resolves conflicts by generation")
           .contains("condition met", "/demo patched")
-          .contains("/demo  Completed  2/2");
+          .contains("/demo  Healthy  2/2");
       assertThat(pods.recreations().values()).containsOnly(0);
       assertThat(ObjectUids.of(rig, rig.namespace.name())).containsAllEntriesOf(before);
       assertThat(rig.condition("demo", "RevisionPending")).startsWith("True");

@@ -53,8 +53,8 @@ class CommandsEndToEndTest {
           .contains("no spec changes")
           .contains("has nothing to do")
           .contains("no risk of data loss found");
-      assertThat(status.out()).startsWith(rig.namespace.name() + "/memory-3  Completed  3/3");
-      assertThat(status.out()).contains("breaker   Closed").contains("aerospike cluster size 3");
+      assertThat(status.out()).startsWith(rig.namespace.name() + "/memory-3  Healthy  3/3");
+      assertThat(status.out()).containsPattern("aerospike version [\\d.]+, cluster size 3");
       assertThat(YamlCodec.read("json", json.out()).getFirst().object().text("status", "phase"))
           .contains("Completed");
       String node =
@@ -77,6 +77,8 @@ class CommandsEndToEndTest {
       assertThat(requests)
           .as("no other kind is missing and no request is forbidden")
           .filteredOn(entry -> !entry.resource().equals("ciliumnetworkpolicies"))
+          // Nodes only add the zones, and this reader may not read them.
+          .filteredOn(entry -> !entry.resource().equals("nodes"))
           .extracting(AuditEntry::responseCode)
           .containsOnly(200);
     }

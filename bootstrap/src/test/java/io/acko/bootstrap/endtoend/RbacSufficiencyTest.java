@@ -80,7 +80,7 @@ class RbacSufficiencyTest {
           ClusterUnderLoad.yaml("  podSpec:\n", "  podSpec:\n    priorityClassName: missing\n"));
 
       rig.awaitStatus(
-          NAME, "a rejected pod", r -> r.condition(NAME, "PodFailed").equals("True/PodNotCreated"));
+          NAME, "a rejected pod", r -> r.condition(NAME, "Degraded").equals("True/PodNotCreated"));
 
       assertThat(rig.status(NAME, "phaseReason"))
           .contains(

@@ -46,7 +46,7 @@ class StatusPageEndToEndTest {
               .untilAsserted(
                   () ->
                       assertThat(page(http, port))
-                          .contains("3/3 pods ready", "memory-3-0-2", "breaker closed"));
+                          .contains("3/3 pods ready", "memory-3-0-2", "Healthy"));
         }
         assertThat(page(http, leading)).contains("This replica is the leader.");
         assertThat(page(http, following)).contains("This replica is not the leader");

@@ -47,7 +47,7 @@ class SupportBundleEndToEndTest {
 
       assertThat(result.err()).isEmpty();
       assertThat(result.code()).isZero();
-      assertThat(part(file, "status.txt")).contains(NAME + "  Completed  3/3");
+      assertThat(part(file, "status.txt")).contains(NAME + "  Healthy  3/3");
       assertThat(part(file, "servers.json")).contains("memory-3-0-0", "memory-3-0-2");
       assertThat(part(file, "plan.txt")).contains("3 of 3 Aerospike nodes responded");
       assertThat(part(file, "resource.json")).contains("\"operatorVersion\"");

@@ -69,7 +69,7 @@ class DistributionIT {
       assertThat(
               withoutEnvironment(
                   home.resolve("bin/acko"), "status", "demo", "--kubeconfig", "kubeconfig"))
-          .startsWith("default/demo  Completed");
+          .startsWith("default/demo  Healthy");
     }
   }
 

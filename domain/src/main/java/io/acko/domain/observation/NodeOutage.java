@@ -85,7 +85,7 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
       case UNREACHABLE ->
           node.outOfService()
               ? "if Kubernetes does not remove the pod, run: " + force
-              : "restore the node; only if it is lost for good, shut it down and run: kubectl taint node %s %s=nodeshutdown:NoExecute"
+              : "restore the node; only if it cannot return, shut it down and run: kubectl taint node %s %s=nodeshutdown:NoExecute"
                   .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE);
       case DELETED ->
           "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one";

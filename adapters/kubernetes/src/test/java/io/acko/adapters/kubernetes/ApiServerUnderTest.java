@@ -141,6 +141,8 @@ final class ApiServerUnderTest {
   private static JsonObject status(ApiCall call) {
     return JsonObject.build()
         .put("phase", "InProgress")
+        .put("state", "Updating")
+        .put("internal", JsonObject.build().put("hasMonitoringObjects", false).build())
         .put("size", call.form())
         .put("observedGeneration", 1)
         .put("replicas", 0)

@@ -95,7 +95,7 @@ final class FeatureProblems {
     return unwritten.isPresent()
         ? List.of(unwritten.get())
         : desiredMonitoring(input.observed().resource()).stream()
-            .filter(input.observed().kubernetes().unwatched().objects()::containsKey)
+            .filter(ref -> input.observed().kubernetes().unwatched().objects().containsKey(ref))
             .flatMap(ref -> lookup(input.observed(), ref).stream())
             .toList();
   }

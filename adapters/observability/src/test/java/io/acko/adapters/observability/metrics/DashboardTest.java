@@ -21,7 +21,7 @@ class DashboardTest {
   private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
   /** The panel with this metric shows only problems, so it is empty for a healthy cluster. */
-  private static final String PROBLEM_METRIC = "acko_cluster_condition";
+  private static final String PROBLEM_METRIC = "acko_cluster_problem";
 
   @TempDir private Path directory;
 
@@ -63,7 +63,7 @@ class DashboardTest {
             .orElseThrow();
     new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(5))
         .expectData("count(" + expression + ") == 1")
-        .verify(new ScrapeRecording().withProblem(Reason.NODES_LOST, _ -> 1));
+        .verify(new ScrapeRecording().withProblem(Reason.MEMBER_LEFT, _ -> 1));
   }
 
   @Test

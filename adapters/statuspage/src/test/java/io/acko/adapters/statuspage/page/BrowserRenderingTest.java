@@ -171,7 +171,7 @@ class BrowserRenderingTest {
     browser.get(page.toString());
     browser.run("document.querySelector('details').open = true");
 
-    shown = board.replace("action required", "updated content");
+    shown = board.replace("Failed", "updated content");
 
     await()
         .atMost(TIMEOUT)
