@@ -46,6 +46,14 @@ class SoleBlockerTest {
   }
 
   @Test
+  void healthySingleNodeIsNotRepaired() {
+    TestCluster cluster = TestCluster.stable(1);
+    cluster.withSpec(TestCluster.changed(cluster.spec())).allowDataLoss("test");
+    DisruptionRequest repair = DisruptionRequest.repair("demo-0-0", RestartReason.CONFIG_CHANGED);
+    assertBlockedOnlyBy(SafetyCheck.TARGET_UNHEALTHY, cluster, repair);
+  }
+
+  @Test
   void restartWaitsForSidecarOfUpdatedPod() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod(OTHER).withUnreadySidecar();
