@@ -43,6 +43,9 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   /** The UIDs of the StatefulSets that have had a pod. Scaling another one stops nothing. */
   private final Set<String> podOwners = new TreeSet<>();
 
+  /** The UIDs of the pods that have a Kubernetes node. Without any, there is no server to query. */
+  private final Set<String> scheduled = new TreeSet<>();
+
   public NoDisruptionOnUnknownOracle(OracleViolations violations) {
     this.violations = violations;
   }
@@ -60,6 +63,11 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     }
     if (change.isOfDatabasePod()) {
       change.after().owner().map(Uid::text).ifPresent(podOwners::add);
+      if (change.kind() == StoreChange.Kind.DELETED) {
+        scheduled.remove(change.after().uid().text());
+      } else if (!change.after().pod().node().isEmpty()) {
+        scheduled.add(change.after().uid().text());
+      }
     }
     if (change.isOfDatabasePod() && change.after().pod().nodeUnreachable()) {
       lostPods.add(change.after().uid().text());
@@ -78,6 +86,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     }
     if (call instanceof IoRequest.Write(var owner, WriteStep step)
         && stopsPod(step)
+        && !(scheduled.isEmpty() && owner.annotations().containsKey(DataLossOverride.ANNOTATION))
         && !mayHibernateUnchecked(step, owner)) {
       SortedMap<String, Reading<AerospikeNodeInfo>> nodes =
           new TreeMap<>(answers.getOrDefault(key, Collections.emptySortedMap()));

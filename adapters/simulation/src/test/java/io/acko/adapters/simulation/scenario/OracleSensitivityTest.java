@@ -161,7 +161,7 @@ class OracleSensitivityTest {
             .map(OracleViolation::oracle)
             .collect(Collectors.toSet());
 
-    assertThat(found).contains("LastReplicaOracle", "DurabilityOracle");
+    assertThat(found).contains("LastReplicaOracle", "HistoryOracle");
   }
 
   @Test
