@@ -35,7 +35,7 @@ public final class StatusPrinter {
   private static final int MAX_EVENTS = 8;
   private static final int HASH_LENGTH = 8;
   private static final int NARROW_COLUMNS = 5;
-  private static final int MAX_HEADLINE = 260;
+  private static final int HEADLINE_WIDTH = 88;
 
   private final JsonObject metadata;
   private final JsonObject stored;
@@ -164,11 +164,12 @@ public final class StatusPrinter {
 
   /** Keeps the action on the first lines. A quoted error has its cause at the end. */
   private static String withoutMiddle(String text) {
-    return text.length() <= MAX_HEADLINE
-        ? text
-        : text.substring(0, MAX_HEADLINE / 3)
-            + " [more with -o wide] "
-            + text.substring(text.length() - MAX_HEADLINE / 2);
+    List<String> lines = TextWriter.wrap(text, HEADLINE_WIDTH);
+    if (lines.size() <= 3) {
+      return text;
+    }
+    String end = text.substring(text.length() - HEADLINE_WIDTH);
+    return lines.getFirst() + " [more with -o wide] " + end.substring(end.indexOf(' ') + 1);
   }
 
   private String versions() {

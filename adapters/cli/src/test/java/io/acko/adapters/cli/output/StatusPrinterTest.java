@@ -103,6 +103,21 @@ class StatusPrinterTest {
         .doesNotContain("breaker");
   }
 
+  @Test
+  void longErrorLeavesItsCauseAndTheActionOnTheFirstFiveLines() throws InvalidYamlException {
+    String yaml =
+        "status: {problems: [{reason: BackupFailed, action: check the endpoint, message: %s}]}"
+            .formatted("request failed ".repeat(40) + "refused");
+    JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
+    String text =
+        text(
+            new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES, Map.of()),
+            false);
+
+    assertThat(String.join(" ", text.lines().limit(5).toList()))
+        .contains("refused", "check the endpoint");
+  }
+
   private static String text(ClusterReport report) {
     return text(report, true);
   }
