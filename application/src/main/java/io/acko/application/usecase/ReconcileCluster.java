@@ -135,7 +135,10 @@ public final class ReconcileCluster {
       for (var response : commander.execute(step.nodes(), command, timeout).entrySet()) {
         Optional<String> problem = problem(command, response.getKey(), response.getValue());
         if (problem.isPresent()) {
-          return new StepOutcome.Deferred(problem.get(), ReconcileTimeouts.COMMAND_RETRY);
+          return new StepOutcome.Deferred(
+              problem.get(),
+              ReconcileTimeouts.COMMAND_RETRY,
+              response.getValue() instanceof AdminCommandOutcome.Rejected);
         }
       }
     }

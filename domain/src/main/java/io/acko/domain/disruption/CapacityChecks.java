@@ -168,17 +168,28 @@ public final class CapacityChecks {
     int nodes = Math.min(holders.size(), context.spec().size());
     int desired = Math.min(factor, nodes);
     int replicas = replicas(context, namespace);
+    // A member that is away will return, and the others may not have copied its records yet.
+    int members =
+        Math.max(
+            holders.size(),
+            context
+                .operatorState()
+                .disruption()
+                .lastStable()
+                .map(stable -> stable.pods().size())
+                .orElse(0));
     // Once one node has the new factor, the others must get it too, or migrations stall.
-    if (desired <= replicas
+    if (holders.isEmpty()
+        || Math.min(factor, Math.min(members, context.spec().size())) <= replicas
         || NamespaceHealthChecks.values(
                 context, namespace, ObservedNamespace::configuredReplicationFactor)
             .anyMatch(configured -> configured >= factor)) {
       return Stream.empty();
     }
-    Optional<Long> used = used(context, holders, namespace).map(all -> all * desired / replicas);
+    double growth = (double) members / holders.size() * desired / replicas;
+    Optional<Long> used = used(context, holders, namespace).map(all -> Math.round(all * growth));
     boolean evicts =
-        reachedThreshold(context, namespace, holders, (double) desired / replicas / nodes)
-                .isPresent()
+        reachedThreshold(context, namespace, holders, growth / nodes).isPresent()
             && !context.dataLossOverride().covers(namespace);
     return holders.stream()
         .filter(pod -> evicts || !hasRoom(storage(context, pod, namespace), used, nodes))

@@ -296,7 +296,7 @@ final class PodChecks {
 
   static List<String> checkMinTwoNodes(SafetyContext context) {
     return context.members().size() >= 2
-            || context.ignored().stream().allMatch(pod -> context.facts(pod).isEmptySurplus())
+            || context.ignored().stream().noneMatch(pod -> context.facts(pod).desired())
         ? List.of()
         : List.of(
             "without "

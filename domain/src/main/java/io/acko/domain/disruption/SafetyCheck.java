@@ -51,7 +51,10 @@ public enum SafetyCheck {
   OTHER_PODS_READY(Reason.POD_NOT_READY, PodChecks::checkOtherPodsReady),
   /** Pods that were scaled down no longer exist, and no finalizer keeps a force-deleted target. */
   REMOVED_PODS_GONE(Reason.POD_TERMINATING, PodChecks::checkRemovedPodsGone),
-  /** If pods are ignored, at least two nodes remain, because a single node always looks stable. */
+  /**
+   * If desired pods are ignored, at least two nodes remain, because a single node always looks
+   * stable.
+   */
   MIN_TWO_NODES(Reason.TOO_FEW_SERVERS, PodChecks::checkMinTwoNodes),
   /** Every Aerospike node responds. */
   NODES_REACHABLE(Reason.AEROSPIKE_UNREACHABLE, MembershipChecks::checkReachable),

@@ -49,8 +49,13 @@ public sealed interface StepOutcome {
    * node did not respond. Not counted as a failure.
    *
    * @param retryDelay the delay before the retry
+   * @param rejected whether an Aerospike node answered with an error
    */
-  record Deferred(String message, Duration retryDelay) implements StepOutcome {}
+  record Deferred(String message, Duration retryDelay, boolean rejected) implements StepOutcome {
+    public Deferred(String message, Duration retryDelay) {
+      this(message, retryDelay, false);
+    }
+  }
 
   /** The write failed, or its result is unknown. */
   record Failed(Failure failure) implements StepOutcome {}

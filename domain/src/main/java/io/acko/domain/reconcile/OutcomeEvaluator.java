@@ -160,13 +160,13 @@ final class OutcomeEvaluator {
         now);
   }
 
-  /** Returns the state to persist. A set-config command that was never sent is not an attempt. */
+  /** Returns the state to persist. A set-config command without an answer is not an attempt. */
   private static PersistedOperatorState stateToPersist(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
     if (decision.plan().succeeded(outcomes) || StepOutcomes.fenced(decision, outcomes)) {
       return decision.stateOnSuccess();
     }
-    return StepOutcomes.endedBeforeInfoCommands(decision, outcomes)
+    return StepOutcomes.lacksInfoResponse(decision, outcomes)
         ? decision
             .stateAlways()
             .withDynamicConfig(

@@ -169,7 +169,7 @@ final class RequeueCalculator {
   private static Requeue deferredSteps(List<StepOutcome> outcomes, Instant now) {
     Requeue earliest = Requeue.ON_CHANGE;
     for (StepOutcome outcome : outcomes) {
-      if (outcome instanceof StepOutcome.Deferred(var _, Duration pause)) {
+      if (outcome instanceof StepOutcome.Deferred(var _, Duration pause, _)) {
         earliest = earliest.or(Requeue.at(now.plus(pause)));
       }
     }

@@ -48,7 +48,7 @@ final class StepOutcomes {
       if (outcomes.get(i) instanceof StepOutcome.Failed(Failure failure)) {
         return Optional.of(steps.get(i).target() + ": " + failure.message());
       }
-      if (outcomes.get(i) instanceof StepOutcome.Deferred(String message, var _)) {
+      if (outcomes.get(i) instanceof StepOutcome.Deferred(String message, var _, _)) {
         return Optional.of(message);
       }
     }
@@ -77,16 +77,13 @@ final class StepOutcomes {
                     && steps.get(i) instanceof WriteStep.RestartPod);
   }
 
-  /** Returns whether the plan has info commands but failed or conflicted before sending any. */
-  static boolean endedBeforeInfoCommands(ReconcileDecision decision, List<StepOutcome> outcomes) {
+  /** Returns whether an info command of the plan got no answer, and no node rejected one. */
+  static boolean lacksInfoResponse(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
-    int first =
-        (int)
-            steps.stream().takeWhile(step -> !(step instanceof WriteStep.SendInfoCommands)).count();
-    return first < steps.size()
-        && outcomes.stream()
-            .skip(first)
-            .allMatch(
-                one -> one instanceof StepOutcome.Failed || one instanceof StepOutcome.Conflict);
+    return outcomes.stream()
+            .noneMatch(one -> one instanceof StepOutcome.Deferred deferred && deferred.rejected())
+        && IntStream.range(0, steps.size())
+            .filter(i -> steps.get(i) instanceof WriteStep.SendInfoCommands)
+            .anyMatch(i -> i >= outcomes.size() || !outcomes.get(i).succeeded());
   }
 }

@@ -95,7 +95,7 @@ final class BackupRunner {
         yield wait.isRequested() ? await(key, timeout) : 0;
       }
       case StepOutcome.Conflict(String why) -> notCreated(key, why);
-      case StepOutcome.Deferred(String why, _) -> notCreated(key, why);
+      case StepOutcome.Deferred(String why, _, _) -> notCreated(key, why);
       case StepOutcome.Failed(var failure) -> notCreated(key, failure.message());
     };
   }

@@ -43,7 +43,7 @@ public final class ForceReconcileCommand implements Callable<Integer> {
         yield 0;
       }
       case StepOutcome.Conflict(String why) -> failed(key, why);
-      case StepOutcome.Deferred(String why, var _) -> failed(key, why);
+      case StepOutcome.Deferred(String why, var _, _) -> failed(key, why);
       case StepOutcome.Failed(var failure) -> failed(key, failure.message());
     };
   }

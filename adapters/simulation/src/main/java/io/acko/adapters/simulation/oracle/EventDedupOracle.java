@@ -122,6 +122,17 @@ public final class EventDedupOracle implements Oracle {
     upgrades++;
   }
 
+  /** A former leader's event is about the state that it saw before it was paused. */
+  @Override
+  public void onDelayedWriteStart(ClusterKey key) {
+    state++;
+  }
+
+  @Override
+  public void onDelayedWriteEnd(ClusterKey key) {
+    state++;
+  }
+
   /** After a crash, the operator may repeat an event whose status update was not written. */
   @Override
   public void onCrash() {

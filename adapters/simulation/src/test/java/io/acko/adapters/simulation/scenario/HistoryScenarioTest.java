@@ -117,6 +117,23 @@ class HistoryScenarioTest {
   }
 
   @Test
+  void replicationFactorThatWouldEvictIsNotRaisedWhileAMemberIsAway() {
+    spec.expiration(true).storageEngine(evictingAt(25));
+    create();
+    load.addEvictable(1_000);
+    env.aerospike().mesh().setRecordBytes(280_000);
+    spec.replicationFactor(3);
+    request();
+
+    env.user().delete(Kinds.POD, env.user().pods().getFirst().key().name());
+    env.engine().run(A_WHILE);
+
+    assertThat(env.aerospike().mesh().running())
+        .isNotEmpty()
+        .allMatch(server -> server.setting("test", "replication-factor") == 2);
+  }
+
+  @Test
   void drainOfTheOnlyReplicaNeedsTheCommandInTheStatus() {
     spec.replicationFactor(1);
     create();

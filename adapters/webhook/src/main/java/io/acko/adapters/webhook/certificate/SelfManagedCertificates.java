@@ -105,7 +105,7 @@ public final class SelfManagedCertificates implements CertificateSource {
       }
       case StepOutcome.Conflict(String why) ->
           result(keys, found, now, served).withError(saveError(why));
-      case StepOutcome.Deferred(String why, var _) ->
+      case StepOutcome.Deferred(String why, var _, _) ->
           result(keys, found, now, served).withError(saveError(why));
       case StepOutcome.Failed(var failure) ->
           result(keys, found, now, served).withError(saveError(failure.message()));

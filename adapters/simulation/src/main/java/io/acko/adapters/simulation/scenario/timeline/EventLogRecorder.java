@@ -71,7 +71,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
                 "could not write " + step.target() + ": " + failure.reason().text());
         case StepOutcome.Conflict(String why) ->
             add(Actor.OPERATOR, "write conflict on " + step.target() + ": " + why);
-        case StepOutcome.Deferred(String why, var _) ->
+        case StepOutcome.Deferred(String why, var _, _) ->
             add(Actor.OPERATOR, "deferred " + step.target() + ": " + why);
         case StepOutcome.Unchanged _ -> {}
       }
