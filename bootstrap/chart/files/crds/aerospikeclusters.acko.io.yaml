@@ -1422,8 +1422,8 @@ spec:
                     description: "Settings of the Aerospike container."
                     properties:
                       livenessProbe:
-                        description: "Timing of the liveness probe. Defaults to 5\
-                          \ failures, 30 seconds apart."
+                        description: "Timing of the liveness probe. Defaults to 3\
+                          \ failures, 60 seconds apart."
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
@@ -1444,8 +1444,8 @@ spec:
                             type: "integer"
                         type: "object"
                       readinessProbe:
-                        description: "Timing of the readiness probe. Defaults to 5\
-                          \ failures, 2 seconds apart."
+                        description: "Timing of the readiness probe. Defaults to 1\
+                          \ failure, every 20 seconds."
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
@@ -1467,7 +1467,9 @@ spec:
                         type: "object"
                       resources:
                         description: "CPU and memory requests and limits of the Aerospike\
-                          \ container and the operator's init containers."
+                          \ container and the operator's init containers. A new cluster\
+                          \ requests 200m CPU, and 300Mi plus the data of its in-memory\
+                          \ namespaces, by default."
                         properties:
                           claims:
                             items:
@@ -4373,6 +4375,16 @@ spec:
                     maxItems: 64
                     minItems: 1
                     type: "array"
+                  replicaPlacement:
+                    description: "With AcrossRacks (experimental), the two replicas\
+                      \ of every record are in different racks. It needs at least\
+                      \ two racks, replication factor 2 and an even size, and every\
+                      \ change of the list of racks then restarts the pods. Defaults\
+                      \ to Any."
+                    enum:
+                    - "AcrossRacks"
+                    - "Any"
+                    type: "string"
                   rollingUpdateBatchSize:
                     anyOf:
                     - type: "integer"
@@ -5060,6 +5072,36 @@ spec:
                 description: "Number of consecutive failed reconciles."
                 format: "int32"
                 type: "integer"
+              faultTolerance:
+                description: "What the loss of one Kubernetes node or zone would cost,\
+                  \ from the partition maps of the servers. Absent while a pod is\
+                  \ missing or partitions migrate."
+                properties:
+                  lostPercentByNode:
+                    additionalProperties:
+                      format: "int32"
+                      type: "integer"
+                    description: "Percentage of the partitions with all replicas on\
+                      \ each Kubernetes node, rounded up."
+                    type: "object"
+                  lostPercentByZone:
+                    additionalProperties:
+                      format: "int32"
+                      type: "integer"
+                    description: "The same for each zone. Absent unless the zones\
+                      \ of all these nodes are known."
+                    type: "object"
+                  summary:
+                    description: "The worst case for a Kubernetes node and for a zone,\
+                      \ in words."
+                    type: "string"
+                  zones:
+                    additionalProperties:
+                      type: "string"
+                    description: "Zone of each Kubernetes node when the cluster became\
+                      \ stable."
+                    type: "object"
+                type: "object"
               health:
                 description: "Ready and desired pods, for example 3/3."
                 type: "string"
@@ -5238,6 +5280,9 @@ spec:
                         description: "The last observation in which all Aerospike\
                           \ nodes formed one cluster without migrations."
                         properties:
+                          acrossRacks:
+                            description: "Whether no rack held two replicas of a partition."
+                            type: "boolean"
                           clusterKey:
                             description: "Cluster key that all Aerospike nodes reported.\
                               \ It changes whenever the membership changes."

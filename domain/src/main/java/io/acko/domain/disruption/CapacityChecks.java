@@ -1,6 +1,8 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
@@ -44,7 +46,10 @@ public final class CapacityChecks {
         used(context, holders, namespace)
             .map(all -> all * Math.min(replicas, staying.size()) / replicas);
     return staying.stream()
-        .filter(pod -> !hasRoom(storage(context, pod, namespace), used, staying.size()))
+        .filter(
+            pod ->
+                !hasRoom(
+                    storage(context, pod, namespace), used, shares(context, staying, replicas)))
         .map(
             pod ->
                 pod
@@ -65,7 +70,11 @@ public final class CapacityChecks {
       int replicas = replicas(context, name);
       // With one replica nothing is copied, and with one on every node nothing is missing.
       if (replicas > 1 && replicas < holders.size() && staying.size() < holders.size()) {
-        reachedThreshold(context, name, staying, 1.0 / Math.max(replicas, staying.size()))
+        reachedThreshold(
+                context,
+                name,
+                staying,
+                1.0 / Math.max(replicas, shares(context, staying, replicas)))
             .filter(_ -> NamespacePresence.isInSpec(context, name))
             .ifPresent(
                 threshold -> risks.put(name, describeEviction(name, threshold, context.targets())));
@@ -143,6 +152,12 @@ public final class CapacityChecks {
         && checkCapacity(context, namespace).findAny().isEmpty();
   }
 
+  private static int shares(SafetyContext context, List<String> pods, int replicas) {
+    return PairedNodeIds.shares(
+        pods.stream().map(pod -> context.node(pod).flatMap(AerospikeNodeInfo::nodeId)).toList(),
+        replicas);
+  }
+
   private static int replicas(SafetyContext context, String namespace) {
     return NamespaceHealthChecks.values(context, namespace, ObservedNamespace::replicationFactor)
         .reduce(1, Math::max);
@@ -165,7 +180,7 @@ public final class CapacityChecks {
         context.members().stream()
             .filter(pod -> storage(context, pod, namespace).isPresent())
             .toList();
-    int nodes = Math.min(holders.size(), context.spec().size());
+    int nodes = Math.min(shares(context, holders, factor), context.spec().size());
     int desired = Math.min(factor, nodes);
     int replicas = replicas(context, namespace);
     // A member that is away will return, and the others may not have copied its records yet.

@@ -1,6 +1,8 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -9,12 +11,14 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +35,7 @@ import java.util.stream.Stream;
  * Detects that all replicas of some records may be gone. Community Edition does not report that, so
  * the storage of each node is compared with that of the last stable state.
  */
-final class DataLossDetector {
+public final class DataLossDetector {
   private DataLossDetector() {}
 
   /** Returns where the records of a stable cluster are. */
@@ -61,7 +65,50 @@ final class DataLossDetector {
     ClusterPvcs.of(context.observed()).all().stream()
         .filter(pvc -> context.members().contains(pvc.pod()))
         .forEach(pvc -> pvcs.put(pvc.object().ref().name(), pvc.object().uid().text()));
-    return new StorageSnapshot(replicas, containers, pvcs);
+    return new StorageSnapshot(
+        replicas,
+        containers,
+        pvcs,
+        context.spec().rackConfig().acrossRacks()
+            && replicas.keySet().stream().allMatch(name -> isAcrossRacks(context, name)));
+  }
+
+  private static boolean isAcrossRacks(SafetyContext context, String namespace) {
+    Map<Integer, BigInteger> byRack = new TreeMap<>();
+    for (String pod : context.members()) {
+      int rack = context.topology().rackOf(pod).id();
+      BigInteger inRack = byRack.getOrDefault(rack, BigInteger.ZERO);
+      Optional<BigInteger> held =
+          context
+              .node(pod)
+              .flatMap(AerospikeNodeInfo::namespaces)
+              .known()
+              .map(all -> all.get(namespace))
+              .flatMap(one -> one.partitions().held().known());
+      if (held.filter(own -> own.and(inRack).signum() == 0).isEmpty()) {
+        return false;
+      }
+      byRack.put(rack, inRack.or(held.orElseThrow()));
+    }
+    return true;
+  }
+
+  /** Returns how many replicas of one record these pods can hold. */
+  public static long replicasOn(
+      List<String> pods, StableClusterSnapshot stable, ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    return stable.storage().acrossRacks()
+            && resource
+                .appliedSpec()
+                .map(DataLossDetector::layout)
+                .equals(Optional.of(layout(resource.spec())))
+        ? pods.stream().map(RackTopology.of(observed)::rackOf).distinct().count()
+        : pods.size();
+  }
+
+  /** Returns the parts of a spec whose change moves replicas. */
+  private static List<Object> layout(ClusterSpec spec) {
+    return List.of(spec.size(), spec.racks(), spec.rackConfig().acrossRacks());
   }
 
   /**
@@ -105,7 +152,7 @@ final class DataLossDetector {
     List<String> namespaces = new ArrayList<>();
     Set<String> pods = new TreeSet<>();
     for (Map.Entry<String, Integer> namespace : stable.storage().replicas().entrySet()) {
-      if (stopped.size() < namespace.getValue()) {
+      if (replicasOn(stopped, stable, context.observed()) < namespace.getValue()) {
         continue;
       }
       // Hibernation starts only if every namespace survives it or its loss is accepted.
@@ -158,7 +205,9 @@ final class DataLossDetector {
     List<String> namespaces =
         stable.storage().replicas().entrySet().stream()
             .filter(
-                replicas -> killed.size() >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
+                replicas ->
+                    replicasOn(killed, stable, context.observed())
+                        >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
             .map(Map.Entry::getKey)
             .filter(namespace -> !context.dataLossOverride().covers(namespace))
             .toList();

@@ -46,6 +46,8 @@ final class InitContainerScript {
       NODE_ID=""
       if [[ "${POD_NAME:-}" =~ -([0-9]+)-([0-9]+)$ ]]; then
         NODE_ID=$(printf 'NODE_ID_FORMAT' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}")
+        paired=(${NODE_IDS:-})
+        NODE_ID=${paired[BASH_REMATCH[2]]:-$NODE_ID}
       fi
 
       text=$(cat "$source_file")
@@ -109,7 +111,7 @@ final class InitContainerScript {
         done
         if [[ "$text" =~ $awaited ]]; then
           echo "aerospike-init: waiting for the operator to provide ${BASH_REMATCH[2]}," \\
-            "see condition AddressesResolved"
+            "see the status of the AerospikeCluster"
           sleep 2
         fi
       done

@@ -17,6 +17,8 @@ final class PodScheduling {
 
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
+  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+
   private PodScheduling() {}
 
   static JsonObject affinity(ObjectNames names, ClusterSpec spec, Rack rack) {
@@ -32,6 +34,11 @@ final class PodScheduling {
     JsonObject affinity = rack.podOverrides().affinity().orElse(spec.pod().affinity());
     affinity = require(affinity, "matchExpressions", placement);
     affinity = require(affinity, "matchFields", blocked);
+    if (names.defaults().protectsPods() && !spec.spreadsPods(rack)) {
+      JsonArray apart =
+          JsonArray.of(prefer(names, Rack.HOSTNAME_LABEL, 100), prefer(names, Rack.ZONE_LABEL, 50));
+      affinity = affinity.with("podAntiAffinity", JsonObject.of(PREFERRED, apart));
+    }
     return spec.pod().multiPodPerHost() ? affinity : withOnePodPerHost(affinity, names);
   }
 
@@ -51,11 +58,21 @@ final class PodScheduling {
   }
 
   private static JsonObject withOnePodPerHost(JsonObject affinity, ObjectNames names) {
-    JsonObject term =
-        JsonObject.of("topologyKey", Rack.HOSTNAME_LABEL)
-            .with("labelSelector", ManifestFragments.podSelector(names));
+    JsonObject term = apart(names, Rack.HOSTNAME_LABEL);
     return affinity.with(
         "podAntiAffinity", append(affinity.map("podAntiAffinity"), REQUIRED, List.of(term)));
+  }
+
+  private static JsonObject prefer(ObjectNames names, String label, int weight) {
+    return JsonObject.build()
+        .put("weight", weight)
+        .put("podAffinityTerm", apart(names, label))
+        .build();
+  }
+
+  private static JsonObject apart(ObjectNames names, String label) {
+    return JsonObject.of("topologyKey", label)
+        .with("labelSelector", ManifestFragments.podSelector(names));
   }
 
   private static JsonObject requirement(String key, String operator, String value) {

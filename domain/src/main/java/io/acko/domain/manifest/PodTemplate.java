@@ -5,6 +5,7 @@ import static io.acko.domain.manifest.ManifestFragments.containerPort;
 import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
+import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonArray;
@@ -39,8 +40,8 @@ public record PodTemplate(
     Optional<VolumeInitMarker> mark,
     DefaultSecurityContext security) {
 
-  private static final JsonArray SERVER_ENV =
-      JsonArray.of(envFromField("POD_NAME", "metadata.name"));
+  private static final JsonObject POD_NAME = envFromField("POD_NAME", "metadata.name");
+  private static final JsonArray SERVER_ENV = JsonArray.of(POD_NAME);
 
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
@@ -199,16 +200,21 @@ public record PodTemplate(
 
   /** The init container that writes {@code aerospike.conf}. */
   private JsonObject configContainer(VolumeLayout layout) {
-    return withServerImage(ObjectNames.INIT_CONTAINER, "bash", "/configmap/aerospike-init.sh")
-        .put(
-            "env",
-            JsonArray.of(
+    List<JsonObject> variables =
+        new ArrayList<>(
+            List.of(
                 envFromField("POD_IP", "status.podIP"),
                 envFromField("POD_NAME", "metadata.name"),
                 envFromField("NODE_IP", "status.hostIP"),
                 envFromField("POD_IPS", "status.podIPs"),
                 envFromField("NODE_IPS", "status.hostIPs"),
-                envFromField("NODE_NAME", "spec.nodeName")))
+                envFromField("NODE_NAME", "spec.nodeName")));
+    List<String> paired = PairedNodeIds.of(spec, rack);
+    if (!paired.isEmpty()) {
+      variables.add(env(PairedNodeIds.VARIABLE, String.join(" ", paired)));
+    }
+    return withServerImage(ObjectNames.INIT_CONTAINER, "bash", "/configmap/aerospike-init.sh")
+        .put("env", JsonArray.of(variables))
         .put("volumeMounts", layout.initMounts())
         .putUnlessEmpty("volumeDevices", layout.initDevices())
         .build();
@@ -233,10 +239,10 @@ public record PodTemplate(
     return withServerImage(
             ObjectNames.SERVER_CONTAINER, ServerStartScript.COMMAND.toArray(String[]::new))
         .put("ports", JsonArray.of(ports))
-        .put("startupProbe", ServerProbes.startup(port, probes))
+        .put("startupProbe", ServerProbes.startup(names, port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
-        .put("env", SERVER_ENV)
+        .put("env", JsonArray.of(POD_NAME, env(ServerProbes.VARIABLE, ServerProbes.SCRIPT)))
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
         .build();
@@ -252,7 +258,10 @@ public record PodTemplate(
         .put("command", strings(command))
         // For failures that the scripts do not report themselves.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
-        .putUnlessEmpty("resources", spec.pod().serverResources())
+        .putUnlessEmpty(
+            "resources",
+            ServerResources.of(
+                names, spec.pod(), ServerConfig.of(spec, rack).withoutSeeds(names, spec)))
         .putUnlessEmpty(
             "securityContext",
             security.ofContainer(spec.pod(), spec.pod().serverSecurityContext()));

@@ -6,6 +6,7 @@ import static io.acko.domain.manifest.ManifestFragments.mount;
 import static io.acko.domain.manifest.ManifestFragments.volume;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
@@ -161,6 +162,16 @@ public final class PreflightPodManifest {
 
   private JsonObject container(JsonObject real) {
     JsonObject container = without(real, OMITTED_CONTAINER_FIELDS);
+    if (name(real).equals(ObjectNames.INIT_CONTAINER)) {
+      // The node IDs differ by rack, and this pod uses none of them.
+      container =
+          container.with(
+              "env",
+              JsonArray.of(
+                  real.list("env").maps().stream()
+                      .filter(one -> !name(one).equals(PairedNodeIds.VARIABLE))
+                      .toList()));
+    }
     if (container.get("volumeMounts").isPresent()) {
       container =
           container.with(

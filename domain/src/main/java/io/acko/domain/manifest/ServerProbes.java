@@ -6,6 +6,8 @@ import static io.acko.domain.manifest.ManifestFragments.probe;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings.Probes;
+import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * The probes of the server container (ADR 0061).
@@ -17,6 +19,8 @@ import io.acko.domain.spec.PodSettings.Probes;
 public final class ServerProbes {
   /** The file that records the first success of the readiness probe. Each start removes it. */
   public static final String JOINED_FILE = "/etc/aerospike/joined";
+
+  private static final String SEEDS_FILE = "/configmap/aerospike.conf";
 
   /** Defines {@code info}, which sends a request and stores the response in {@code value}. */
   private static final String INFO =
@@ -51,12 +55,23 @@ public final class ServerProbes {
    * qualified name into {@code /etc/hosts}. A lookup that times out counts as no record, because
    * that of an absent pod ends at the upstream resolver, which may be unreachable.
    */
-  private static final String READINESS =
+  private static final String CHECKS =
       """
-      joined=$2 conf=$3 self=$POD_NAME$4
+      joined=$3 conf=$4 self=$POD_NAME$5
       fail() { echo "$1"; exit 1; }
+      # A server that has responded before and hangs now is left to the liveness probe.
+      [[ $0 == startup && -e $joined.responded ]] && trap 'exit 0' EXIT
       info partition-generation
-      [[ $value == [0-9]* ]] || fail "the node has no partition map yet"
+      trap - EXIT
+      [[ $0 == liveness ]] && exit 0
+      generation=$value
+      if [[ $0 == startup ]]; then
+        true > "$joined.responded"
+        info statistics
+        [[ ";$value" =~ \\;uptime=([0-9]+) ]] && ((BASH_REMATCH[1] < $6)) || exit 0
+      fi
+      [[ $generation == [0-9]* ]] || fail "the node has no partition map yet"
+      [[ $0 == preflight ]] && exit 0
       gate=/readiness-gate/state
       [[ -e $gate && $(<$gate) == closed ]] && fail "the node is outside the majority cluster"
       [[ -e $joined ]] && exit 0
@@ -86,49 +101,80 @@ public final class ServerProbes {
       : > "$joined"
       """;
 
+  /**
+   * The variable that holds the script. The kubelet would print a script in the command on each
+   * timeout.
+   */
+  public static final String VARIABLE = "ACKO_PROBE";
+
+  /** The script of all probes. Its {@code $0} names the probe. */
+  public static final String SCRIPT =
+      INFO.replace("READ_TIMEOUT", "\"$patience\"").replace("port=$1", "port=$1 patience=$2")
+          + CHECKS;
+
   private static final int TIMEOUT_SECONDS = 5;
+
+  /** How long the startup probe waits for a server that responds to become ready. */
+  private static final Duration MAX_JOIN_WAIT = Duration.ofMinutes(5);
 
   private ServerProbes() {}
 
-  /** Allows an hour, because rebuilding the index at a cold start can take that long. */
-  public static JsonObject startup(int port, Probes tuning) {
-    return responds(port, timing(2, 1_800, tuning.startup()));
+  /**
+   * Allows an hour, because rebuilding the index at a cold start can take that long. It is the only
+   * frequent probe, so it also waits a while for readiness, but never long enough to end a server
+   * for that.
+   */
+  public static JsonObject startup(ObjectNames names, int port, Probes tuning) {
+    JsonObject timing = timing(2, 1_800, tuning.startup());
+    long allowed =
+        timing.integer("periodSeconds").orElse(0)
+            * (timing.integer("failureThreshold").orElse(1) - 1L);
+    return run(
+        "startup",
+        port,
+        timing,
+        JOINED_FILE,
+        SEEDS_FILE,
+        names.podAddress(""),
+        String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2)));
   }
 
   /** Fails if the server has not responded for more than two minutes. */
   public static JsonObject liveness(int port, Probes tuning) {
-    return responds(port, timing(30, 5, tuning.liveness()));
+    return run("liveness", port, timing(60, 3, tuning.liveness()));
   }
 
   /**
    * Succeeds once the server has joined its cluster and its first migration has ended. From then
-   * on, it requires only a partition map.
+   * on, it requires only a partition map. Each run costs the container runtime about 0.1 CPU
+   * seconds.
    */
   public static JsonObject readiness(ObjectNames names, int port, Probes tuning) {
-    JsonObject timing = timing(2, 5, tuning.readiness());
-    JsonObject handler =
-        exec(
-            "bash",
-            "-c",
-            info(timing) + READINESS,
-            "probe",
-            String.valueOf(port),
-            JOINED_FILE,
-            "/configmap/aerospike.conf",
-            names.podAddress(""));
-    return timing.with("exec", handler);
+    // A user's threshold must not multiply the long period, nor a short period fail at once.
+    JsonObject own = tuning.readiness();
+    JsonObject timing =
+        own.without("timeoutSeconds").isEmpty() ? timing(20, 1, own) : timing(2, 5, own);
+    return run("readiness", port, timing, JOINED_FILE, SEEDS_FILE, names.podAddress(""));
   }
 
   /** Succeeds once the server of a preflight pod, which has no cluster to join, serves. */
   static JsonObject serving(int port) {
-    JsonObject timing = timing(1, 1, JsonObject.EMPTY);
-    String script = info(timing) + "info partition-generation\n[[ $value == [0-9]* ]]\n";
-    return timing.with("exec", exec("bash", "-c", script, "probe", String.valueOf(port)));
+    return run("preflight", port, timing(1, 1, JsonObject.EMPTY));
   }
 
-  private static JsonObject responds(int port, JsonObject timing) {
-    String script = info(timing) + "info build\n";
-    return timing.with("exec", exec("bash", "-c", script, "probe", String.valueOf(port)));
+  /** The script stops waiting before the kubelet does, so that the event names the request. */
+  private static JsonObject run(String probe, int port, JsonObject timing, String... arguments) {
+    int patience = Math.max(1, timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS) - 1);
+    Stream<String> command =
+        Stream.of(
+            "bash",
+            "-c",
+            "eval \"${" + VARIABLE + ":?}\"",
+            probe,
+            String.valueOf(port),
+            String.valueOf(patience));
+    return timing.with(
+        "exec", exec(Stream.concat(command, Stream.of(arguments)).toArray(String[]::new)));
   }
 
   private static JsonObject timing(int periodSeconds, int failures, JsonObject tuning) {
@@ -137,12 +183,7 @@ public final class ServerProbes {
 
   /** Returns a script that connects to {@code $2} at port {@code $1} and defines {@code info}. */
   public static String remoteInfo() {
-    return info(JsonObject.EMPTY).replace("127.0.0.1", "$2");
-  }
-
-  /** The script stops waiting before the kubelet does, so that the event names the request. */
-  private static String info(JsonObject timing) {
-    int timeout = timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS);
-    return INFO.replace("READ_TIMEOUT", String.valueOf(Math.max(1, timeout - 1)));
+    return INFO.replace("READ_TIMEOUT", String.valueOf(TIMEOUT_SECONDS - 1))
+        .replace("127.0.0.1", "$2");
   }
 }

@@ -4,24 +4,29 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.AccessAddressType;
+import io.acko.domain.spec.Rack;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The addresses of a Kubernetes node.
+ * The addresses and the location of a Kubernetes node.
  *
  * @param host the node name
  * @param bootId the kernel's boot ID, if the kubelet reports it
  * @param external its ExternalIP, if it has one
  * @param configured addresses that an administrator has set, by annotation name
+ * @param zone empty if the node has no zone label
+ * @param controlPlane whether a taint reserves it for the control plane
  */
 public record KubernetesNodeAddresses(
     String host,
     Optional<String> bootId,
     Optional<String> external,
-    SortedMap<String, String> configured) {
+    SortedMap<String, String> configured,
+    String zone,
+    boolean controlPlane) {
   public KubernetesNodeAddresses {
     configured = ImmutableSortedMap.copyOf(configured);
   }
@@ -42,7 +47,11 @@ public record KubernetesNodeAddresses(
                 .filter(one -> one.text("type").equals(Optional.of("ExternalIP")))
                 .flatMap(one -> one.text("address").stream())
                 .toList()),
-        configured);
+        configured,
+        node.text("metadata", "labels", Rack.ZONE_LABEL).orElse(""),
+        node.map("spec").list("taints").maps().stream()
+            .anyMatch(
+                taint -> taint.text("key").orElse("").startsWith("node-role.kubernetes.io/")));
   }
 
   /** Returns the address in the node annotation for an access type. */

@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -69,7 +70,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
     return parsed(response -> response.hex(key));
   }
 
-  ObservedNamespace namespace(boolean hasTruncatedSet, List<String> fullSets) {
+  ObservedNamespace namespace(
+      boolean hasTruncatedSet, List<String> fullSets, Reading<BigInteger> held) {
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
@@ -86,7 +88,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
             count("migrate_tx_partitions_remaining")
                 .flatMap(
                     sent ->
-                        count("migrate_rx_partitions_remaining").map(received -> sent + received))),
+                        count("migrate_rx_partitions_remaining").map(received -> sent + received)),
+            held),
         hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive),
         isPositive("expired_objects"));
   }

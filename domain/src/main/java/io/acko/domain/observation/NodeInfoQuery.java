@@ -43,6 +43,7 @@ public record NodeInfoQuery(int size) {
         SERVICE_CLEAR_STD,
         STATISTICS,
         PARTITION_GENERATION,
+        ClusterInfoCommands.replicas(""),
         stable(),
         NAMESPACES);
   }
@@ -75,7 +76,7 @@ public record NodeInfoQuery(int size) {
             statistics.count("migrate_partitions_remaining"),
             first.reading(PARTITION_GENERATION)),
         host(statistics),
-        first.reading(NAMESPACES).map(names -> namespaces(names, second)));
+        first.reading(NAMESPACES).map(names -> namespaces(names, first, second)));
   }
 
   /** Runs both requests against an in-process server. */
@@ -119,7 +120,7 @@ public record NodeInfoQuery(int size) {
   }
 
   private static SortedMap<String, ObservedNamespace> namespaces(
-      List<String> names, InfoResponses answers) {
+      List<String> names, InfoResponses first, InfoResponses answers) {
     SortedMap<String, ObservedNamespace> namespaces = new TreeMap<>();
     for (String name : names) {
       InfoCommand<InfoFields> command = ClusterInfoCommands.namespace(name);
@@ -128,7 +129,8 @@ public record NodeInfoQuery(int size) {
           new NodeInfoParser(answers.reading(command), command.text())
               .namespace(
                   answers.reading(ClusterInfoCommands.hasTruncatedSet(name)).is(true),
-                  answers.reading(ClusterInfoCommands.fullSets(name)).known().orElse(List.of())));
+                  answers.reading(ClusterInfoCommands.fullSets(name)).known().orElse(List.of()),
+                  first.reading(ClusterInfoCommands.replicas(name))));
     }
     return Collections.unmodifiableSortedMap(namespaces);
   }

@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
+import java.math.BigInteger;
 
 /**
  * One node's counts over the 4096 partitions of a namespace (server 8.1.2).
@@ -11,6 +12,11 @@ import io.acko.domain.failure.Reading;
  * @param fresh partitions with no replica at the last rebalance: all when a cluster first forms.
  *     Later, more than 0 means data loss, and 0 proves nothing.
  * @param migrating the partitions left to send or receive
+ * @param held one bit for each partition of which the node has a replica
  */
 public record ObservedPartitions(
-    Reading<Long> unavailable, Reading<Long> dead, Reading<Long> fresh, Reading<Long> migrating) {}
+    Reading<Long> unavailable,
+    Reading<Long> dead,
+    Reading<Long> fresh,
+    Reading<Long> migrating,
+    Reading<BigInteger> held) {}

@@ -8,6 +8,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -83,12 +84,7 @@ public record UnwatchedResourceQuery(
     }
     if (resource.deleting() || resource.spec().paused()) {
       return new UnwatchedResourceQuery(
-          new TreeSet<>(),
-          !volumes.isEmpty(),
-          volumes,
-          List.of(),
-          /* nodeAddresses= */ false,
-          nodes);
+          new TreeSet<>(), !volumes.isEmpty(), volumes, List.of(), needsZones(cluster), nodes);
     }
     List<ObservedPod> moving =
         cluster.pods().stream()
@@ -109,8 +105,25 @@ public record UnwatchedResourceQuery(
         !moving.isEmpty() || !volumes.isEmpty(),
         volumes,
         List.of(),
-        nodeAddresses,
+        nodeAddresses || needsZones(cluster),
         nodes);
+  }
+
+  /**
+   * The status remembers the zones, so an idle cluster reads nothing, unless it waits for a second
+   * machine.
+   */
+  private static boolean needsZones(ObservedCluster cluster) {
+    Set<String> known =
+        cluster
+            .resource()
+            .status()
+            .faultTolerance()
+            .map(one -> one.zones().keySet())
+            .orElse(Set.of());
+    return (known.size() == 1 && cluster.pods().size() > 1)
+        || cluster.pods().stream()
+            .anyMatch(pod -> pod.isServerStarted() && !pod.isOnAnyNodeOf(known));
   }
 
   /** Without deleteLocalStorageOnRestart the operator would not act on the result. */

@@ -11,7 +11,7 @@ public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = "acko.io/defaults-version";
 
-  private static final int LATEST = 1;
+  private static final int LATEST = 2;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -21,5 +21,13 @@ public record ClusterDefaults(String clusterName, int version) {
   /** Returns whether {@code conflict-resolution-policy} defaults to {@code last-update-time}. */
   public boolean resolvesConflictsByTime() {
     return version >= 1;
+  }
+
+  /**
+   * Returns whether pods prefer different machines, request resources, and use one address of their
+   * host.
+   */
+  public boolean protectsPods() {
+    return version >= 2;
   }
 }

@@ -125,6 +125,12 @@ public record ClusterSpec(
     return racks().stream().filter(rack -> rack.id() == id).findFirst();
   }
 
+  /** Whether the user has an anti-affinity, even an empty one, or spread constraints for a rack. */
+  public boolean spreadsPods(Rack rack) {
+    return rack.podOverrides().affinity().orElse(pod.affinity()).get("podAntiAffinity").isPresent()
+        || !pod.topologySpreadConstraints().isEmpty();
+  }
+
   /** The storage of a rack: its own, else that of the cluster. */
   public Storage storageOf(Rack rack) {
     return rack.storage().orElse(storage);

@@ -88,6 +88,14 @@ public record PodSettings(
         .or(() -> context.text("runAsNonRoot").map("true"::equals));
   }
 
+  /** Returns whether the server has a request for a resource, or a limit, which implies one. */
+  public boolean requests(String resource) {
+    return serverResources
+        .at("requests", resource)
+        .or(() -> serverResources.at("limits", resource))
+        .isPresent();
+  }
+
   static PodSettings read(JsonObject pod) {
     return new PodSettings(
         CustomMetadata.read(pod.map("metadata")),

@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A group of pods that are scheduled together, as one StatefulSet. Racks affect scheduling only,
- * because Community Edition does not place replicas by rack.
+ * A group of pods that are scheduled together, as one StatefulSet. Community Edition does not place
+ * replicas by rack, unless {@link RackConfig#acrossRacks} pairs its nodes.
  *
  * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else at least 1
  * @param placement the node labels that the rack's pods require
@@ -26,6 +26,9 @@ public record Rack(
 
   /** The node label that {@code nodeName} selects. */
   public static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+
+  /** The node label that {@code zone} selects. */
+  public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
   /** The only rack of a cluster that configures none. */
   public static final Rack IMPLICIT = withDefaults(0);
@@ -61,7 +64,7 @@ public record Rack(
 
   static Rack read(JsonObject rack) {
     SortedMap<String, String> placement = new TreeMap<>();
-    rack.text("zone").ifPresent(zone -> placement.put("topology.kubernetes.io/zone", zone));
+    rack.text("zone").ifPresent(zone -> placement.put(ZONE_LABEL, zone));
     rack.text("region").ifPresent(region -> placement.put("topology.kubernetes.io/region", region));
     rack.text("nodeName").ifPresent(node -> placement.put(HOSTNAME_LABEL, node));
     rack.text("rackLabel").ifPresent(label -> placement.put(ObjectNames.RACK_LABEL, label));

@@ -9,11 +9,13 @@ import java.util.Optional;
  *
  * @param racks never empty; holds the implicit rack 0 if the spec lists none
  * @param maxIgnorablePods how many unready pods of a rack the safety checks may ignore
+ * @param acrossRacks whether {@code replicaPlacement} is {@code AcrossRacks}
  */
 public record RackConfig(
     List<Rack> racks,
     IntOrPercent maxIgnorablePods,
-    Optional<IntOrPercent> rollingUpdateBatchSize) {
+    Optional<IntOrPercent> rollingUpdateBatchSize,
+    boolean acrossRacks) {
 
   public RackConfig {
     racks = List.copyOf(racks);
@@ -24,6 +26,7 @@ public record RackConfig(
     return new RackConfig(
         racks.isEmpty() ? List.of(Rack.IMPLICIT) : racks,
         IntOrPercent.read(config.get("maxIgnorablePods")).orElse(IntOrPercent.NONE),
-        IntOrPercent.read(config.get("rollingUpdateBatchSize")));
+        IntOrPercent.read(config.get("rollingUpdateBatchSize")),
+        config.text("replicaPlacement").equals(Optional.of("AcrossRacks")));
   }
 }

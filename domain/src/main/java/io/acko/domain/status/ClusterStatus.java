@@ -29,6 +29,7 @@ import java.util.SortedMap;
  * @param namespaces the usage of each Aerospike namespace
  * @param progress present while pods are restarted, added or removed, or partitions migrate
  * @param lastBackup the newest completed backup; empty if the cluster has none
+ * @param faultTolerance empty unless the cluster is complete and stable
  * @param problems most severe first
  */
 public record ClusterStatus(
@@ -59,6 +60,7 @@ public record ClusterStatus(
     SortedMap<String, NamespaceStatus> namespaces,
     Optional<ChangeProgress> progress,
     Optional<LastBackup> lastBackup,
+    Optional<FaultTolerance> faultTolerance,
     List<Problem> problems,
     Milestones milestones) {
 
@@ -163,6 +165,7 @@ public record ClusterStatus(
         .namespaces(namespaces)
         .progress(progress)
         .lastBackup(lastBackup)
+        .faultTolerance(faultTolerance)
         .problems(problems)
         .milestones(milestones);
   }
@@ -196,6 +199,7 @@ public record ClusterStatus(
     private SortedMap<String, NamespaceStatus> namespaces = Collections.emptySortedMap();
     private Optional<ChangeProgress> progress = Optional.empty();
     private Optional<LastBackup> lastBackup = Optional.empty();
+    private Optional<FaultTolerance> faultTolerance = Optional.empty();
     private List<Problem> problems = List.of();
     private Milestones milestones = Milestones.NONE;
 
@@ -336,6 +340,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder faultTolerance(Optional<FaultTolerance> value) {
+      faultTolerance = value;
+      return this;
+    }
+
     public Builder problems(List<Problem> value) {
       problems = value;
       return this;
@@ -375,6 +384,7 @@ public record ClusterStatus(
           namespaces,
           progress,
           lastBackup,
+          faultTolerance,
           problems,
           milestones);
     }

@@ -364,6 +364,16 @@ public enum Reason {
       Category.CAPACITY,
       "after the loss of one node, its data would put the others into stop-writes",
       "add nodes, or raise data-size, filesize or indexes-memory-budget"),
+  REPLICAS_ON_ONE_NODE(
+      "ReplicasOnOneNode",
+      Category.OTHER,
+      "pods share a Kubernetes node, so its loss would lose records",
+      "provide a schedulable Kubernetes node for each pod, then set spec.podSpec.multiPodPerHost to false"),
+  REPLICAS_IN_ONE_RACK(
+      "ReplicasInOneRack",
+      Category.OTHER,
+      "the servers do not place the replicas across racks, although the spec asks for it",
+      "do not rely on the racks, and return to a server version with which status.faultTolerance showed no loss"),
   CRD_NOT_INSTALLED(
       "CRDNotInstalled",
       Category.OPTIONAL_OBJECT,

@@ -89,7 +89,13 @@ class EveryRuleTest {
                   .distinct()
                   .sorted())
           .as(fine ? "rules with a valid example" : "rules with an invalid example")
-          .isEqualTo(RuleCatalog.ALL.stream().map(ValidationRule::id).sorted().toList());
+          .isEqualTo(
+              RuleCatalog.ALL.stream()
+                  .map(ValidationRule::id)
+                  // Admission does not know the age of a cluster: see RecordedDefaultsTest.
+                  .filter(id -> !id.equals("pod-defaults-missing"))
+                  .sorted()
+                  .toList());
     }
   }
 

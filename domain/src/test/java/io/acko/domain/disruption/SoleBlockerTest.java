@@ -151,7 +151,8 @@ class SoleBlockerTest {
         new StorageSnapshot(
             new TreeMap<>(Map.of("test", 1)),
             stable.storage().containers(),
-            stable.storage().pvcs());
+            stable.storage().pvcs(),
+            false);
     changeState(cluster, state -> state.withStable(stable.withStorage(singleReplica)));
 
     assertBlockedOnlyBy(SafetyCheck.WAS_REPLICATED, cluster, REPLACE_LOST_POD);

@@ -102,8 +102,8 @@ class PodTemplateTest {
             .map("livenessProbe");
 
     assertThat(probe.without("exec"))
-        .isEqualTo(Doc.of("{periodSeconds: 30, timeoutSeconds: 20, failureThreshold: 5}"));
-    assertThat(probe.map("exec").list("command").texts().get(2)).contains("read -r -t 19 ");
+        .isEqualTo(Doc.of("{periodSeconds: 60, timeoutSeconds: 20, failureThreshold: 3}"));
+    assertThat(probe.map("exec").list("command").texts()).endsWith("19");
   }
 
   @Test
@@ -262,5 +262,26 @@ class PodTemplateTest {
   private static List<String> created(JsonObject pod) {
     List<String> command = pod.list("initContainers").maps().getLast().list("command").texts();
     return command.subList(4, command.size());
+  }
+
+  @Test
+  void defaultRequestsFillInWhatTheUserLeavesOut() {
+    String config =
+        "aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory, data-size: 2G}}]}";
+
+    assertThat(server(pod("{" + config + "}")).map("resources"))
+        .isEqualTo(Doc.of("{requests: {cpu: 200m, memory: 2348Mi}}"));
+    assertThat(
+            server(pod("{podSpec: {aerospikeContainer: {resources: {limits: {memory: 4Gi}}}}}"))
+                .map("resources"))
+        .isEqualTo(Doc.of("{requests: {cpu: 200m}, limits: {memory: 4Gi}}"));
+  }
+
+  @Test
+  void podsPreferDifferentMachinesAndZonesUnlessTheUserDecides() {
+    assertThat(pod("{}").map("affinity").toString())
+        .contains("preferred", Rack.HOSTNAME_LABEL, Rack.ZONE_LABEL);
+    assertThat(pod("{podSpec: {affinity: {podAntiAffinity: {}}}}").map("affinity").toString())
+        .doesNotContain("preferred");
   }
 }

@@ -52,7 +52,7 @@ class RecordedDefaultsTest {
 
     assertThat(ValidatedSpec.of(older).warnings())
         .extracting(ValidationFinding::rule)
-        .containsOnlyOnce("conflict-resolution-by-generation");
+        .containsOnlyOnce("conflict-resolution-by-generation", "pod-defaults-missing");
     assertThat(RecordedDefaults.annotations(older)).isEqualTo(JsonObject.EMPTY);
   }
 

@@ -69,7 +69,7 @@ final class RackRules {
               "spec.rackConfig.namespaces",
               "{} has no effect: Community Edition is not rack-aware, so all replicas of a "
                   + "record may be in one rack",
-              "remove it (racks only control pod scheduling)",
+              "remove it, and consider spec.rackConfig.replicaPlacement: AcrossRacks",
               ifField(names -> !names.value().isEmpty())));
 
   private RackRules() {}

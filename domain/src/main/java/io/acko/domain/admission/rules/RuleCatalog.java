@@ -14,6 +14,7 @@ public final class RuleCatalog {
               ImageRules.ALL,
               NameRules.ALL,
               RackRules.ALL,
+              PlacementRules.ALL,
               RackBatchRules.ALL,
               RackConsistencyRules.ALL,
               AerospikeConfigRules.ALL,

@@ -179,7 +179,32 @@ public record ServerConfig(Optional<JsonObject> document) {
    * or node id.
    */
   public ConfFile withoutSeeds(ObjectNames names, ClusterSpec spec) {
-    return withConsoleLog(conf(names, spec, config -> withAddresses(config, spec)));
+    return withConsoleLog(
+        conf(names, spec, config -> withOneHostAddress(withAddresses(config, spec), names, spec)));
+  }
+
+  /**
+   * A server on the host network would advertise every interface, such as a bridge that all
+   * machines have.
+   */
+  private static JsonObject withOneHostAddress(
+      JsonObject config, ObjectNames names, ClusterSpec spec) {
+    if (!spec.pod().hostNetwork() || !names.defaults().protectsPods()) {
+      return config;
+    }
+    JsonObject network = config.map("network");
+    for (ServerPort port : ServerPort.values()) {
+      JsonObject section = network.map(port.text());
+      // Clients may still connect to any address.
+      String setting = port == ServerPort.SERVICE ? "access-address" : "address";
+      if (Stream.of("address", setting)
+          .allMatch(
+              name ->
+                  section.text(name).equals(Optional.of("any")) || section.get(name).isEmpty())) {
+        network = network.with(port.text(), section.with(setting, JsonValue.of("MY_POD_IP")));
+      }
+    }
+    return config.with("network", network);
   }
 
   private ConfFile conf(ObjectNames names, ClusterSpec spec, UnaryOperator<JsonObject> added) {

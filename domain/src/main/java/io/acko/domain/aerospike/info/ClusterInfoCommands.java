@@ -1,6 +1,8 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
+import java.math.BigInteger;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,5 +67,32 @@ public final class ClusterInfoCommands {
   public static InfoCommand<String> clusterStable(int size) {
     return new InfoCommand<>(
         "cluster-stable:size=" + size + ";ignore-migrations=false", InfoValueParser::hex);
+  }
+
+  /**
+   * Returns the command for the partitions of which this node has a replica, one bit each. Its
+   * response has {@code NAME:REGIME,COUNT} and a base64 bitmap per replica rank for each namespace.
+   */
+  public static InfoCommand<BigInteger> replicas(String namespace) {
+    return new InfoCommand<>(
+        "replicas",
+        text ->
+            Stream.of(text.split(";", -1))
+                .filter(entry -> entry.startsWith(namespace + ":"))
+                .findFirst()
+                .map(ClusterInfoCommands::bitmaps)
+                .orElseGet(() -> new Reading.Unknown<>("has no namespace " + namespace)));
+  }
+
+  private static Reading<BigInteger> bitmaps(String entry) {
+    try {
+      return new Reading.Known<>(
+          Stream.of(entry.split(",", -1))
+              .skip(2)
+              .map(bitmap -> new BigInteger(1, Base64.getDecoder().decode(bitmap)))
+              .reduce(BigInteger.ZERO, BigInteger::or));
+    } catch (IllegalArgumentException _) {
+      return new Reading.Unknown<>("has a malformed bitmap");
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.disruption.StalledMigrations;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.WaitReason;
@@ -51,10 +52,24 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     if (changes && !unknown.isEmpty()) {
       return waiting(unknown);
     }
+    if (others.size() == context.observed().servers().size() && isSplit(context)) {
+      return waiting(
+          List.of(
+              "they form separate clusters, and would stall if these merged during the change"));
+    }
     if (!others.isEmpty()) {
       return lackOfRoom(context).orElseGet(() -> setFactors(context, servers, others));
     }
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
+  }
+
+  private static boolean isSplit(ReconcileContext context) {
+    return context.observed().servers().stream()
+            .flatMap(server -> context.observed().clusterKey(server.pod()).known().stream())
+            .filter(key -> !key.equals(ObservedMembership.NO_CLUSTER))
+            .distinct()
+            .count()
+        > 1;
   }
 
   private static PolicyResult waiting(List<String> unknown) {

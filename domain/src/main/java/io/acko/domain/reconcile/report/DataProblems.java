@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.DataLossDetector;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.RestartDowntime;
 import io.acko.domain.observation.ClusterResource;
@@ -94,11 +95,18 @@ final class DataProblems {
     }
     String pods = String.join(", ", lost);
     // A node stays listed as lost until the migrations after its return have ended.
-    long absent = lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).count();
+    List<String> absent =
+        lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).toList();
     List<String> withoutReplica =
         state.lastStable().stream()
-            .flatMap(stable -> stable.storage().replicas().entrySet().stream())
-            .filter(replicas -> replicas.getValue() <= absent)
+            .flatMap(
+                stable ->
+                    stable.storage().replicas().entrySet().stream()
+                        .filter(
+                            replicas ->
+                                replicas.getValue()
+                                    <= DataLossDetector.replicasOn(
+                                        absent, stable, input.observed())))
             .map(Map.Entry::getKey)
             .toList();
     if (withoutReplica.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
@@ -263,7 +264,10 @@ public final class NamespaceStatusCalculator {
             .replicationFactor()
             .map(factor -> factor > 1 && factor < size)
             .is(true);
-    return takesOver && fraction * size / (size - 1) >= (previous.isPresent() ? WARNING_END : 1)
+    int shares =
+        PairedNodeIds.shares(
+            nodes.stream().skip(1).map(node -> node.info().nodeId()).toList(), /* replicas= */ 2);
+    return takesOver && fraction * size / shares >= (previous.isPresent() ? WARNING_END : 1)
         ? Optional.of(Reason.NO_ROOM_FOR_NODE_LOSS)
         : Optional.empty();
   }

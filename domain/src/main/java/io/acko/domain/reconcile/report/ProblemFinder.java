@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.disruption.ForeignNodes;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
@@ -27,12 +28,20 @@ final class ProblemFinder {
    * @param next the new status, which has no problems and no conditions yet
    */
   static List<Problem> find(
-      StatusInput input, ClusterHealth health, List<Problem> pods, ClusterStatus next) {
+      StatusInput input,
+      ClusterHealth health,
+      List<Problem> pods,
+      ReplicaPlacement placement,
+      ClusterStatus next) {
     List<Problem> all = new ArrayList<>(pods);
     all.addAll(DataProblems.of(input, pods));
     all.addAll(CapacityProblems.of(health.namespaces()));
     all.addAll(FeatureProblems.of(input));
     all.addAll(notes(input, health));
+    // A change that is under way may move the replicas.
+    if (next.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
+      all.addAll(placement.problems());
+    }
     ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
         .ifPresent(message -> all.add(new Problem(Reason.FOREIGN_NODE, message)));
 

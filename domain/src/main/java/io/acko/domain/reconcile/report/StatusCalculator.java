@@ -72,8 +72,10 @@ public final class StatusCalculator {
     Optional<JsonObject> valid =
         input.specAccepted() || completed ? current : before.acceptedSpec();
     Optional<MigrationStatus> migration = migration(input, health, before);
+    ReplicaPlacement placement = ReplicaPlacement.of(input.inEffect());
     ClusterStatus next =
         ClusterStatus.builder()
+            .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
             .phase(Optional.of(phase.phase()))
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
@@ -102,7 +104,8 @@ public final class StatusCalculator {
             .namespaces(health.namespaces())
             .lastBackup(lastBackup(input.observed()))
             .build();
-    next = next.toBuilder().problems(ProblemFinder.find(input, health, pods, next)).build();
+    next =
+        next.toBuilder().problems(ProblemFinder.find(input, health, pods, placement, next)).build();
     next = next.toBuilder().conditions(ConditionCalculator.of(input, health, phase, next)).build();
     if (next.equals(before)) {
       return before;
@@ -153,6 +156,7 @@ public final class StatusCalculator {
                     .phase(Optional.of(ClusterPhase.DELETING))
                     .phaseReason(first.message())
                     .progress(Optional.empty())
+                    .faultTolerance(Optional.empty())
                     .problems(Stream.of(first.problem()).filter(Problem::needsPerson).toList())
                     .build())
         .filter(next -> !next.equals(before))
@@ -222,6 +226,7 @@ public final class StatusCalculator {
         status.operatorState(),
         status.templateSnapshot(),
         status.lastBackup(),
+        status.faultTolerance(),
         status.appliedSpec(),
         status.acceptedSpec());
   }

@@ -91,7 +91,7 @@ class MonitoringPolicyTest {
   @Test
   void createsNothingWithoutMonitoring() {
     assertThat(steps(TestCluster.stable(3))).isEmpty();
-    assertThat(UnwatchedResourceQuery.of(TestCluster.stable(3).observed()).isEmpty()).isTrue();
+    assertThat(UnwatchedResourceQuery.of(TestCluster.stable(3).observed()).objects()).isEmpty();
     assertThat(steps(world(ALL.replaceFirst("true", "false"), new ObjectLookup.Absent())))
         .isEmpty();
   }

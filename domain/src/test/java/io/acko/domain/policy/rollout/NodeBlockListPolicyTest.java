@@ -231,7 +231,7 @@ class NodeBlockListPolicyTest {
 
   @Test
   void readsNoNodesWhenNoPodMustMove() {
-    assertThat(UnwatchedResourceQuery.of(blocking("d").observed()).isEmpty()).isTrue();
+    assertThat(UnwatchedResourceQuery.of(blocking("d").observed()).listNodes()).isFalse();
     assertThat(UnwatchedResourceQuery.of(blocking("b").observed()).listNodes()).isTrue();
   }
 }

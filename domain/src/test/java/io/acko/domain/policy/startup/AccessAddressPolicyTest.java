@@ -332,7 +332,8 @@ class AccessAddressPolicyTest {
   private static Reading<KubernetesNodeAddresses> host(
       Optional<String> external, Map<String, String> annotations) {
     return new Reading.Known<>(
-        new KubernetesNodeAddresses("n1", Optional.empty(), external, new TreeMap<>(annotations)));
+        new KubernetesNodeAddresses(
+            "n1", Optional.empty(), external, new TreeMap<>(annotations), "", false));
   }
 
   private static ObservedObject service(String body) {

@@ -34,8 +34,10 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
     return run(ServerProbes.readiness(NAMES, server.port(), Probes.DEFAULT), name);
   }
 
+  /** Runs a startup probe that has no time to wait for readiness. */
   String startup() throws IOException, InterruptedException {
-    return run(ServerProbes.startup(server.port(), Probes.DEFAULT), "");
+    JsonObject once = JsonObject.build().put("failureThreshold", 1).build();
+    return run(ServerProbes.startup(NAMES, server.port(), new Probes(once, once, once)), "");
   }
 
   String liveness() throws IOException, InterruptedException {
@@ -57,11 +59,17 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
             "");
     List<String> command =
         probe.map("exec").list("command").texts().stream()
-            .map(word -> arguments.getOrDefault(word, word).replace("127.0.0.1", server.host()))
-            .map(word -> word.replace("/readiness-gate/state", folder + "/gate"))
+            .map(word -> arguments.getOrDefault(word, word))
             .toList();
     ProcessBuilder shell = new ProcessBuilder(command).redirectErrorStream(true);
     shell.environment().put("POD_NAME", name);
+    shell
+        .environment()
+        .put(
+            ServerProbes.VARIABLE,
+            ServerProbes.SCRIPT
+                .replace("127.0.0.1", server.host())
+                .replace("/readiness-gate/state", folder + "/gate"));
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();

@@ -72,6 +72,7 @@ public final class StatusPrinter {
     status
         .namespaces()
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
+    status.faultTolerance().ifPresent(one -> entry(out, "replicas", one.summary()));
     if (!stored.isEmpty()) {
       entry(
           out,

@@ -27,6 +27,7 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.DynamicConfigStatus;
+import io.acko.domain.status.FaultTolerance;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.Journal;
 import io.acko.domain.status.LastBackup;
@@ -117,6 +118,12 @@ final class RandomStatusGenerator {
                     count()))),
         maybe(this::progress),
         maybe(() -> new LastBackup(text(), time(), time(), text())),
+        maybe(
+            () ->
+                new FaultTolerance(
+                    new TreeMap<>(Map.of("a", 0, "b", 34)),
+                    new TreeMap<>(Map.of("z", 100)),
+                    new TreeMap<>(Map.of("a", "", "b", text())))),
         some(() ->
                 new Problem(
                     one(Reason.values()), one(Problem.Severity.values()), text(), text(), text()))
@@ -192,7 +199,8 @@ final class RandomStatusGenerator {
     return new StorageSnapshot(
         new TreeMap<>(Map.of(text(), count())),
         new TreeMap<>(Map.of(text(), text())),
-        new TreeMap<>(Map.of(text(), text())));
+        new TreeMap<>(Map.of(text(), text())),
+        count() % 2 == 0);
   }
 
   private Disruption pendingDisruption() {

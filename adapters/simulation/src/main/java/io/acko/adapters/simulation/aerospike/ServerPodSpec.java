@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
@@ -34,7 +35,13 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         pod.key().name(),
         address(),
         pod.pod().node(),
-        PodFiles.addresses(pod, PodFiles.of(store, pod)));
+        PodFiles.addresses(pod, PodFiles.of(store, pod)),
+        pod.spec().list("initContainers").maps().stream()
+            .flatMap(container -> container.list("env").maps().stream())
+            .filter(one -> one.text("name").equals(Optional.of(PairedNodeIds.VARIABLE)))
+            .flatMap(one -> one.text("value").stream())
+            .findFirst()
+            .orElse(""));
   }
 
   /** Any address suffices for validation. The kubelet assigns the real one at startup. */

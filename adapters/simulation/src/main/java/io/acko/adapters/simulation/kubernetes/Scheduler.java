@@ -132,7 +132,7 @@ final class Scheduler implements StoreChange.Listener {
         .min(Comparator.comparingLong(this::load));
   }
 
-  /** Evaluates node affinity, limited to {@code NotIn} on node names. */
+  /** Evaluates node affinity, limited to zones and to {@code NotIn} on node names. */
   private static boolean mayRunOn(JsonObject spec, String host) {
     List<JsonObject> terms =
         spec.map("affinity")
@@ -144,9 +144,17 @@ final class Scheduler implements StoreChange.Listener {
         || terms.stream()
             .anyMatch(
                 term ->
-                    term.list("matchFields").maps().stream()
-                        .filter(one -> one.text("operator").equals(Optional.of("NotIn")))
-                        .noneMatch(one -> one.list("values").texts().contains(host)));
+                    isInZone(term, host)
+                        && term.list("matchFields").maps().stream()
+                            .filter(one -> one.text("operator").equals(Optional.of("NotIn")))
+                            .noneMatch(one -> one.list("values").texts().contains(host)));
+  }
+
+  private static boolean isInZone(JsonObject term, String host) {
+    return term.list("matchExpressions").maps().stream()
+        .flatMap(one -> one.list("values").texts().stream())
+        .filter(SimulatedKubernetes.ZONES::contains)
+        .allMatch(SimulatedKubernetes.zoneOf(host)::equals);
   }
 
   private long load(String host) {

@@ -13,6 +13,9 @@ import java.util.function.Predicate;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
+  /** The zones of the Kubernetes nodes. A pod that requires any other zone may run anywhere. */
+  public static final List<String> ZONES = List.of("east", "north", "west");
+
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
 
@@ -137,6 +140,11 @@ public final class SimulatedKubernetes {
             ? KubernetesNodeHealth.State.UNREACHABLE
             : KubernetesNodeHealth.State.READY;
     return new KubernetesNodeHealth(node, state, since, /* outOfService= */ false);
+  }
+
+  /** Returns the zone of a Kubernetes node. The default nodes take turns in three zones. */
+  public static String zoneOf(String node) {
+    return ZONES.get(Math.floorMod(node.hashCode() - HOSTS.getFirst().hashCode(), ZONES.size()));
   }
 
   /** Replaces the eight default Kubernetes nodes. */

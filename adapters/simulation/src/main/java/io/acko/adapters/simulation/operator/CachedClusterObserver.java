@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
@@ -103,7 +104,12 @@ final class CachedClusterObserver implements ClusterObserver {
       configured.put(channel.nodeAnnotation(), name + "." + channel.addressSetting() + ".example");
     }
     return new KubernetesNodeAddresses(
-        name, Optional.empty(), Optional.of(name + ".example"), configured);
+        name,
+        Optional.empty(),
+        Optional.of(name + ".example"),
+        configured,
+        SimulatedKubernetes.zoneOf(name),
+        /* controlPlane= */ false);
   }
 
   /** PVCs have no owner reference, so they are matched by label. */

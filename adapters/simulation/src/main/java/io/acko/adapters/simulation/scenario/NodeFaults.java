@@ -40,10 +40,15 @@ final class NodeFaults {
     return !engine.now().isBefore(effectiveAt);
   }
 
+  /** Stops the machine of this pod, with all pods on it. */
   void failNode(StoredObject pod) {
     takesEffectWithin(LONGEST_LOSS);
-    env.aerospike().kill(pod.key());
-    env.kubernetes().failNodeOf(pod.key());
+    for (StoredObject one : env.user().pods()) {
+      if (one.pod().node().equals(pod.pod().node())) {
+        env.aerospike().kill(one.key());
+        env.kubernetes().failNodeOf(one.key());
+      }
+    }
   }
 
   /** Returns whether the pod is evicted or gone. Without a PDB, an eviction is a plain deletion. */

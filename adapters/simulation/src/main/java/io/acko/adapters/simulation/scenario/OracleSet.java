@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.oracle.EventDedupOracle;
 import io.acko.adapters.simulation.oracle.EvictionOracle;
 import io.acko.adapters.simulation.oracle.ExemptionOracle;
+import io.acko.adapters.simulation.oracle.FaultToleranceOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
 import io.acko.adapters.simulation.oracle.HistoryOracle;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
@@ -121,6 +122,10 @@ final class OracleSet {
     HistoryOracle history = history(env, client);
     checkDisruptions(env, client, history);
     checkWipes(env, client, history);
+    add(
+        env,
+        new FaultToleranceOracle(
+            env.engine(), env.kubernetes().store(), env.aerospike(), client, violations));
     return history;
   }
 

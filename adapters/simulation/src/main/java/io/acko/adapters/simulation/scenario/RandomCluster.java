@@ -79,7 +79,18 @@ final class RandomCluster {
     if (flag("fast termination", 0.6)) {
       spec.gracePeriodSeconds(5);
     }
+    choosePlacement();
     return this;
+  }
+
+  private void choosePlacement() {
+    RandomStream places = env.engine().seed().stream("placement");
+    if (scheduler.flag("cluster", "three machines", places.happens(0.2))) {
+      env.kubernetes().setNodes(env.kubernetes().nodes().subList(0, 3));
+    }
+    if (scheduler.flag("cluster", "paired", spec.racks() > 1 && places.happens(0.3))) {
+      spec.zones(true).acrossRacks(true).size(spec.size() + spec.size() % 2);
+    }
   }
 
   /** Creates the cluster without faults and starts the client. Some runs come close to evicting. */

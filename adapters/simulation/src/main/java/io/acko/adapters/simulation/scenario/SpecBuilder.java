@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -17,6 +18,8 @@ public final class SpecBuilder {
   private int racks;
   private int replicationFactor = 2;
   private boolean batches;
+  private boolean zones;
+  private boolean acrossRacks;
   private List<String> namespaces = List.of("test");
   private String image = "aerospike:ce-8.1.1.1";
   private String registry = "";
@@ -93,6 +96,18 @@ public final class SpecBuilder {
 
   public int racks() {
     return racks;
+  }
+
+  /** Sets whether each rack requires a zone. */
+  SpecBuilder zones(boolean on) {
+    zones = on;
+    return this;
+  }
+
+  /** Sets whether {@code replicaPlacement} is {@code AcrossRacks} whenever that is valid. */
+  SpecBuilder acrossRacks(boolean on) {
+    acrossRacks = on;
+    return this;
   }
 
   public SpecBuilder image(String name) {
@@ -369,11 +384,22 @@ public final class SpecBuilder {
                         .put("id", id)
                         .putText(
                             "zone",
-                            Optional.of(NodeCapacity.EMPTY_ZONE).filter(_ -> id == rackInEmptyZone))
+                            Optional.of(NodeCapacity.EMPTY_ZONE)
+                                .filter(_ -> id == rackInEmptyZone)
+                                .or(
+                                    () ->
+                                        Optional.of(
+                                                SimulatedKubernetes.ZONES.get(
+                                                    (id - 1) % SimulatedKubernetes.ZONES.size()))
+                                            .filter(_ -> zones)))
                         .build())
             .toList();
     return JsonObject.build()
         .putUnlessEmpty("racks", JsonArray.of(listed))
+        .putText(
+            "replicaPlacement",
+            Optional.of("AcrossRacks")
+                .filter(_ -> acrossRacks && racks > 1 && size % 2 == 0 && replicationFactor == 2))
         .put(
             "maxIgnorablePods",
             Optional.<JsonValue>of(JsonValue.of(maxIgnorablePods))

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.oracle.Exemption;
 import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.FaultTolerance;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -163,6 +169,79 @@ class HistoryScenarioTest {
 
     assertThat(violations()).isEmpty();
     assertThat(oracles.exemptions().counts()).containsKey(Exemption.REFILL_ABANDONED);
+  }
+
+  @Test
+  void pairedClusterSurvivesTheLossOfAZoneAfterChanges() {
+    spec.size(4).racks(2).zones(true);
+    create();
+    assertThat(tolerance().lostWithZone().values()).anyMatch(percent -> percent > 0);
+
+    for (Runnable change :
+        List.<Runnable>of(
+            () -> spec.acrossRacks(true),
+            () -> spec.size(6),
+            () -> spec.racks(3),
+            () -> spec.size(4))) {
+      change.run();
+      converge();
+      assertThat(tolerance().lostWithZone().values()).containsOnly(0);
+    }
+    env.user().pods().stream()
+        .filter(pod -> SimulatedKubernetes.zoneOf(pod.pod().node()).equals("east"))
+        .forEach(new NodeFaults(env)::failNode);
+    env.engine().run(A_WHILE);
+    converge();
+
+    assertThat(violations()).isEmpty();
+    assertThat(status().problem(Category.DATA_LOSS)).isEmpty();
+    assertThat(oracles.exemptions().counts())
+        .doesNotContainKeys(Exemption.ALL_REPLICAS_FAILED, Exemption.FAILURE_NOT_OBSERVED);
+  }
+
+  @Test
+  void sharedMachineIsAProblemOnceThereAreOthersUntilItsRemedyIsApplied() {
+    List<String> all = env.kubernetes().nodes();
+    env.kubernetes().setNodes(all.subList(0, 1));
+    create();
+    assertThat(tolerance().lostWithNode()).containsEntry("host-a", 100);
+    assertThat(status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
+
+    env.kubernetes().setNodes(all);
+    env.engine().run(A_WHILE);
+    assertThat(status().problem(Reason.REPLICAS_ON_ONE_NODE)).isPresent();
+
+    spec.override(
+        spec.build()
+            .overlaidBy(
+                JsonObject.of(
+                    "podSpec", JsonObject.build().put("multiPodPerHost", false).build())));
+    converge();
+    assertThat(tolerance().lostWithNode().values()).containsOnly(0);
+    assertThat(status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
+  }
+
+  @Test
+  void falseClaimOfFaultToleranceIsAViolation() {
+    FaultTolerance claim =
+        new FaultTolerance(new TreeMap<>(Map.of("host-a", 0)), new TreeMap<>(), new TreeMap<>());
+    env.operator()
+        .injectedBug(
+            InjectedBugs.alteringStatus(
+                status -> status.toBuilder().faultTolerance(Optional.of(claim)).build()));
+    env.kubernetes().setNodes(List.of("host-a"));
+    create();
+    request();
+
+    assertThat(violations()).contains("FaultToleranceOracle");
+  }
+
+  private FaultTolerance tolerance() {
+    return status().faultTolerance().orElseThrow();
+  }
+
+  private ClusterStatus status() {
+    return env.user().cluster().orElseThrow().clusterStatus();
   }
 
   @Test

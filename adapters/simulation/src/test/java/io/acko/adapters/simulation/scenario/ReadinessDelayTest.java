@@ -27,7 +27,7 @@ class ReadinessDelayTest {
 
   private static final class ProbedPod {
     private final Instant first;
-    private boolean started;
+
     private Optional<Instant> usable = Optional.empty();
     private Optional<Instant> ready = Optional.empty();
     private long probes;
@@ -36,8 +36,7 @@ class ReadinessDelayTest {
       this.first = first;
     }
 
-    boolean isDue(Instant now, Duration startup, Duration readiness) {
-      Duration period = started ? readiness : startup;
+    boolean isDue(Instant now, Duration period) {
       return !now.isBefore(first.plus(period.multipliedBy(probes)));
     }
   }
@@ -85,15 +84,15 @@ class ReadinessDelayTest {
       seen.usable = Optional.of(now);
     }
     Duration startup = period(env, "startupProbe");
-    Duration readiness = period(env, "readinessProbe");
-    if (seen.ready.isEmpty() && seen.isDue(now, startup, readiness)) {
+
+    if (seen.ready.isEmpty() && seen.isDue(now, startup)) {
       seen.probes++;
-      seen.started = seen.started || answer(env, pod, "build").isPresent();
+
       boolean serves =
           answer(env, pod, "partition-generation")
               .filter(reported -> !reported.startsWith("-"))
               .isPresent();
-      seen.ready = seen.started && serves ? Optional.of(now) : Optional.empty();
+      seen.ready = serves ? Optional.of(now) : Optional.empty();
     }
   }
 

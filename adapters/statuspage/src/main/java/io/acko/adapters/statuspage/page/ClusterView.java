@@ -238,6 +238,7 @@ final class ClusterView {
                 last ->
                     "last backup " + RelativeTime.of(last.startTime(), now) + ", " + last.name())
             .orElse("no backup"));
+    status.faultTolerance().ifPresent(one -> parts.add(one.summary()));
     parts.add(
         status.restarts().stream()
             .findFirst()

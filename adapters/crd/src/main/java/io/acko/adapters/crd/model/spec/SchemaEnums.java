@@ -39,6 +39,13 @@ public final class SchemaEnums {
     REFILL
   }
 
+  enum ReplicaPlacement {
+    @JsonProperty("Any")
+    ANY,
+    @JsonProperty("AcrossRacks")
+    ACROSS_RACKS
+  }
+
   enum ServiceType {
     @JsonProperty("ClusterIP")
     CLUSTER_IP,

@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ServerContainerSpec(
     @JsonPropertyDescription(
-            "CPU and memory requests and limits of the Aerospike container and the operator's init containers.")
+            "CPU and memory requests and limits of the Aerospike container and the operator's init containers. "
+                + "A new cluster requests 200m CPU, and 300Mi plus the data of its in-memory namespaces, by default.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,
     @JsonPropertyDescription("Security context of the Aerospike container.")
@@ -21,8 +22,8 @@ record ServerContainerSpec(
     @JsonPropertyDescription("Timing of the startup probe. By default, a start may take an hour.")
         @Nullable ProbeSpec startupProbe,
     @JsonPropertyDescription(
-            "Timing of the readiness probe. Defaults to 5 failures, 2 seconds apart.")
+            "Timing of the readiness probe. Defaults to 1 failure, every 20 seconds.")
         @Nullable ProbeSpec readinessProbe,
     @JsonPropertyDescription(
-            "Timing of the liveness probe. Defaults to 5 failures, 30 seconds apart.")
+            "Timing of the liveness probe. Defaults to 3 failures, 60 seconds apart.")
         @Nullable ProbeSpec livenessProbe) {}

@@ -98,7 +98,11 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("Storage usage of each Aerospike namespace, by name.")
         Map<String, NamespaceStatusEntry> namespaces,
     @JsonPropertyDescription("The newest completed backup. Absent if the cluster has none.")
-        Optional<LastBackupStatus> lastBackup) {
+        Optional<LastBackupStatus> lastBackup,
+    @JsonPropertyDescription(
+            "What the loss of one Kubernetes node or zone would cost, from the partition maps of the servers. "
+                + "Absent while a pod is missing or partitions migrate.")
+        Optional<FaultToleranceStatus> faultTolerance) {
 
   /** Converts a domain status. */
   public static AerospikeClusterStatus of(ClusterStatus status) {
@@ -145,7 +149,8 @@ public record AerospikeClusterStatus(
         InternalStatus.of(status),
         status.restarts().stream().map(RestartEntry::of).toList(),
         StatusMaps.mapValues(status.namespaces(), NamespaceStatusEntry::of),
-        status.lastBackup().map(LastBackupStatus::of));
+        status.lastBackup().map(LastBackupStatus::of),
+        status.faultTolerance().map(FaultToleranceStatus::of));
   }
 
   /** Converts to a domain status. Never fails. */
@@ -189,6 +194,7 @@ public record AerospikeClusterStatus(
         .restarts(restarts.stream().map(RestartEntry::toDomain).toList())
         .namespaces(StatusMaps.mapValues(namespaces, NamespaceStatusEntry::toDomain))
         .lastBackup(lastBackup.map(LastBackupStatus::toDomain))
+        .faultTolerance(faultTolerance.map(FaultToleranceStatus::toDomain))
         .build();
   }
 }

@@ -20,7 +20,9 @@ record StableSnapshotStatus(
         Map<String, Integer> replicas,
     @JsonPropertyDescription("IDs of the server containers, by pod name.")
         Map<String, String> containers,
-    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs) {
+    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs,
+    @JsonPropertyDescription("Whether no rack held two replicas of a partition.")
+        boolean acrossRacks) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
@@ -29,7 +31,8 @@ record StableSnapshotStatus(
         StatusMaps.fromUids(stable.pods()),
         stable.storage().replicas(),
         stable.storage().containers(),
-        stable.storage().pvcs());
+        stable.storage().pvcs(),
+        stable.storage().acrossRacks());
   }
 
   StableClusterSnapshot toDomain() {
@@ -38,6 +41,6 @@ record StableSnapshotStatus(
         StatusMaps.toUids(pods),
         startTime,
         new StorageSnapshot(
-            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)));
+            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs), acrossRacks));
   }
 }

@@ -3,13 +3,16 @@ package io.acko.adapters.simulation.aerospike.conf;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Substitutes a pod's values for the placeholders in the configuration, like the init container.
  *
  * @param advertisedAddresses the pod's advertised-addresses annotation
+ * @param pairedIds the value of {@link PairedNodeIds#VARIABLE}; empty without pairs
  */
-public record PodConf(String pod, String address, String node, String advertisedAddresses) {
+public record PodConf(
+    String pod, String address, String node, String advertisedAddresses, String pairedIds) {
   private static final Pattern ADDRESS_PLACEHOLDER =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
@@ -45,10 +48,14 @@ public record PodConf(String pod, String address, String node, String advertised
   /** If the pod name has an unexpected suffix, the placeholder stays and the server rejects it. */
   private String nodeId() {
     Matcher numbers = RACK_AND_ORDINAL.matcher(pod);
-    return numbers.find()
-        ? new AerospikeNodeId(
-                Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)))
-            .text()
-        : AerospikeNodeId.PLACEHOLDER;
+    if (!numbers.find()) {
+      return AerospikeNodeId.PLACEHOLDER;
+    }
+    int ordinal = Integer.parseInt(numbers.group(2));
+    return Stream.of(pairedIds.split(" ", -1))
+        .filter(id -> !id.isEmpty())
+        .skip(ordinal)
+        .findFirst()
+        .orElse(new AerospikeNodeId(Integer.parseInt(numbers.group(1)), ordinal).text());
   }
 }

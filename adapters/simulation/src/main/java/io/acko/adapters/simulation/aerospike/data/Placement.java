@@ -2,8 +2,12 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The node sequence of each partition, verified against real 8.1.2 clusters of four and eight
@@ -14,6 +18,7 @@ public final class Placement {
   private static final long PRIME = 0x100000001b3L;
   private static final int LONG_BYTES = 8;
   private static final int INT_BYTES = 4;
+  private static final int SAMPLE = 1024;
   private static final long INDEX_BITS = 7;
 
   private final List<NodeId> succession;
@@ -44,6 +49,24 @@ public final class Placement {
     return Arrays.stream(sorted)
         .map(number -> succession.get((int) (number & INDEX_BITS)))
         .toList();
+  }
+
+  /**
+   * Returns the fullest node's share of the partitions, relative to the mean; 1 without paired IDs.
+   */
+  public double imbalance(int replicas) {
+    if (Arrays.stream(nodeHashes).distinct().count() == nodeHashes.length) {
+      return 1;
+    }
+    Map<NodeId, Long> held =
+        IntStream.range(0, SAMPLE)
+            .boxed()
+            .flatMap(partition -> sequence(partition).stream().limit(replicas))
+            .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
+    return (double) Collections.max(held.values())
+        * nodeHashes.length
+        / SAMPLE
+        / Math.min(replicas, nodeHashes.length);
   }
 
   private static long fnv(long number, int bytes) {

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.PartitionTable;
+import io.acko.adapters.simulation.aerospike.data.Placement;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -43,11 +44,17 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
       String threshold, ToDoubleFunction<StorageUsage> percent, List<NodeNamespace> members) {
     return setting(threshold) > 0
         && members.stream()
-                .map(member -> StorageUsage.of(server, member))
-                .mapToDouble(percent)
-                .average()
-                .orElse(0)
+                    .map(member -> StorageUsage.of(server, member))
+                    .mapToDouble(percent)
+                    .average()
+                    .orElse(0)
+                * imbalance(members)
             >= setting(threshold);
+  }
+
+  private double imbalance(List<NodeNamespace> members) {
+    return new Placement(members.stream().map(member -> member.node().id()).toList())
+        .imbalance((int) setting("replication-factor"));
   }
 
   private void evict(List<NodeNamespace> members) {

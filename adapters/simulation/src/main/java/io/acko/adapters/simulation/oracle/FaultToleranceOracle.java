@@ -1,0 +1,122 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Checks that a machine or zone whose loss the status calls harmless has the last replica of no
+ * acknowledged record. A status is judged only if no server has changed since shortly before its
+ * reconcile.
+ */
+public final class FaultToleranceOracle implements Oracle, MeshListener {
+  /** How long the other servers can take to notice a change (server 8.1.2: up to 2.9 s). */
+  private static final Duration DETECTION_TIME = Duration.ofSeconds(3);
+
+  private final SimulationEngine engine;
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
+  private final SimulatedClient client;
+  private final OracleViolations violations;
+  private Instant reconcileStart = Instant.EPOCH;
+  private Instant lastChange = Instant.EPOCH;
+
+  public FaultToleranceOracle(
+      SimulationEngine engine,
+      ObjectStore store,
+      SimulatedAerospike aerospike,
+      SimulatedClient client,
+      OracleViolations violations) {
+    this.engine = engine;
+    this.store = store;
+    this.aerospike = aerospike;
+    this.client = client;
+    this.violations = violations;
+  }
+
+  @Override
+  public void onReconcileStart(ClusterKey key) {
+    reconcileStart = engine.now();
+  }
+
+  @Override
+  public void onDelayedWriteStart(ClusterKey key) {
+    lastChange = engine.now();
+  }
+
+  @Override
+  public void started(Server server) {
+    lastChange = engine.now();
+  }
+
+  @Override
+  public void stopped(Server server) {
+    lastChange = engine.now();
+  }
+
+  @Override
+  public void isolated(Server server) {
+    lastChange = engine.now();
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (change.isOfDatabasePod() && change.isRemoved()) {
+      lastChange = engine.now();
+    }
+    if (change.isOf(Kinds.CLUSTER)
+        && change.by() == StoreWriter.OPERATOR
+        && lastChange.plus(DETECTION_TIME).isBefore(reconcileStart)
+        && !change.before().clusterStatus().equals(change.after().clusterStatus())) {
+      change
+          .after()
+          .clusterStatus()
+          .faultTolerance()
+          .ifPresent(
+              claim -> {
+                check(claim.lostWithNode(), node -> node);
+                check(claim.lostWithZone(), SimulatedKubernetes::zoneOf);
+              });
+    }
+  }
+
+  private void check(Map<String, Integer> claimed, Function<String, String> placeOf) {
+    Map<String, String> onlyPlace = new HashMap<>();
+    for (StoredObject pod : store.list(Kinds.POD)) {
+      String place = placeOf.apply(pod.pod().node());
+      aerospike
+          .server(pod.key())
+          .filter(Server::isRunning)
+          .flatMap(server -> server.nodeNamespace("test"))
+          .map(client::currentIn)
+          .orElse(List.of())
+          .forEach(
+              key -> onlyPlace.merge(key, place, (one, other) -> one.equals(other) ? one : ""));
+    }
+    claimed.forEach(
+        (place, percent) -> {
+          if (percent == 0 && onlyPlace.containsValue(place)) {
+            violations.report(
+                this,
+                "the status says that the cluster survives the loss of "
+                    + place
+                    + ", which has the last replica of a record");
+          }
+        });
+  }
+}

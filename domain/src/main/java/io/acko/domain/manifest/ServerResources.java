@@ -1,0 +1,55 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.parameter.ConfNumberParser;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.PodSettings;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** The resources of the containers with the server image: the user's, and default requests. */
+final class ServerResources {
+  /** Keeps the server responsive beside a busy pod, and lets three pods fit on a small machine. */
+  private static final String CPU = "200m";
+
+  /** An idle server with an empty namespace was measured at 220 to 275 MiB. */
+  private static final BigInteger IDLE_MEBIBYTES = BigInteger.valueOf(300);
+
+  private ServerResources() {}
+
+  static JsonObject of(ObjectNames names, PodSettings pod, ConfFile conf) {
+    JsonObject defaults =
+        JsonObject.build()
+            .putText("cpu", Optional.of(CPU).filter(_ -> !pod.requests("cpu")))
+            .putText("memory", Optional.of(memory(conf)).filter(_ -> !pod.requests("memory")))
+            .build();
+    return names.defaults().protectsPods() && !defaults.isEmpty()
+        ? pod.serverResources().overlaidBy(JsonObject.of("requests", defaults))
+        : pod.serverResources();
+  }
+
+  /** The indexes are left out, because the spec does not say how many records there will be. */
+  private static String memory(ConfFile conf) {
+    BigInteger bytes =
+        conf.blocks("namespace").stream()
+            .flatMap(namespace -> namespace.block("storage-engine").stream())
+            .filter(engine -> engine.label().contains("memory"))
+            .map(ServerResources::dataBytes)
+            .reduce(BigInteger.ZERO, BigInteger::add);
+    return bytes.shiftRight(20).add(IDLE_MEBIBYTES) + "Mi";
+  }
+
+  private static BigInteger dataBytes(ConfBlock engine) {
+    BigInteger files = BigInteger.valueOf(engine.settings("file").count());
+    return size(engine, "data-size").add(size(engine, "filesize").multiply(files));
+  }
+
+  private static BigInteger size(ConfBlock engine, String name) {
+    return engine
+        .values(name)
+        .flatMap(words -> ConfNumberParser.size(String.join("", words)))
+        .orElse(BigInteger.ZERO);
+  }
+}

@@ -1,0 +1,155 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.KubernetesNodeAddresses;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.FaultTolerance;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where the replicas of a stable cluster are, from the partition maps of its servers (ADR 0091).
+ *
+ * @param namespaces the replicas of each namespace; none unless the cluster is stable
+ */
+record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> namespaces) {
+  /** The partitions of one namespace that a pod holds, one bit each. */
+  record Replicas(ObservedPod pod, BigInteger partitions, boolean hasCopies) {}
+
+  static ReplicaPlacement of(ObservedCluster observed) {
+    ReplicaPlacement unknown = new ReplicaPlacement(observed, Map.of());
+    List<ObservedPod> pods = observed.pods().stream().filter(ObservedPod::isServerStarted).toList();
+    Map<String, List<Replicas>> all = new TreeMap<>();
+    for (ObservedPod pod : pods) {
+      Reading<AerospikeNodeInfo> node = observed.node(pod.name());
+      String key = observed.clusterKey(pods.getFirst().name()).known().orElse("");
+      var reported = node.flatMap(AerospikeNodeInfo::namespaces).known();
+      if (reported.isEmpty()
+          || !pod.ready()
+          || !node.flatMap(one -> one.membership().stability())
+              .is(new ClusterStableResponse.Stable(pods.size(), key))) {
+        return unknown;
+      }
+      for (Map.Entry<String, ObservedNamespace> namespace : reported.get().entrySet()) {
+        Optional<BigInteger> held = namespace.getValue().partitions().held().known();
+        if (held.isEmpty() || willDropReplicas(namespace.getValue())) {
+          return unknown;
+        }
+        all.computeIfAbsent(namespace.getKey(), _ -> new ArrayList<>())
+            .add(new Replicas(pod, held.get(), !namespace.getValue().replicationFactor().is(1)));
+      }
+    }
+    return pods.size() < RackTopology.of(observed).pods().size()
+        ? unknown
+        : new ReplicaPlacement(observed, all);
+  }
+
+  /** A lower configured factor takes effect at the next rebalance, which any failure causes. */
+  private static boolean willDropReplicas(ObservedNamespace namespace) {
+    return !namespace
+        .configuredReplicationFactor()
+        .flatMap(configured -> namespace.replicationFactor().map(now -> configured >= now))
+        .is(true);
+  }
+
+  /** Returns what the cluster survives; empty while a pod is missing or partitions migrate. */
+  Optional<FaultTolerance> faultTolerance() {
+    if (namespaces.isEmpty()) {
+      return Optional.empty();
+    }
+    SortedMap<String, Integer> byNode = lost(namespaces.values(), ReplicaPlacement::machine);
+    SortedMap<String, String> zones = new TreeMap<>();
+    observed.resource().status().faultTolerance().ifPresent(before -> zones.putAll(before.zones()));
+    machines().forEach(node -> zones.put(node.host(), node.zone()));
+    zones.keySet().retainAll(byNode.keySet());
+    SortedMap<String, Integer> byZone =
+        lost(namespaces.values(), pod -> zones.getOrDefault(machine(pod), ""));
+    return Optional.of(
+        new FaultTolerance(byNode, byZone.containsKey("") ? new TreeMap<>() : byZone, zones));
+  }
+
+  /**
+   * Returns the places that hold all replicas of some records, although the user could avoid that.
+   */
+  List<Problem> problems() {
+    ClusterSpec spec = observed.resource().spec();
+    List<List<Replicas>> valued =
+        namespaces.entrySet().stream()
+            .filter(one -> !spec.lifecycle().cacheNamespaces().contains(one.getKey()))
+            .map(Map.Entry::getValue)
+            .filter(replicas -> replicas.getFirst().hasCopies())
+            .toList();
+    List<Problem> problems = new ArrayList<>();
+    SortedMap<String, Integer> byNode = lost(valued, ReplicaPlacement::machine);
+    if (byNode.size() > 1 || machines().filter(node -> !node.controlPlane()).count() > 1) {
+      problems.addAll(
+          problems(Reason.REPLICAS_ON_ONE_NODE, valued, pod -> "Kubernetes node " + machine(pod)));
+    }
+    if (spec.rackConfig().acrossRacks()) {
+      problems.addAll(problems(Reason.REPLICAS_IN_ONE_RACK, valued, pod -> "Rack " + pod.rack()));
+    }
+    return problems;
+  }
+
+  private List<Problem> problems(
+      Reason reason, List<List<Replicas>> valued, Function<ObservedPod, String> placeOf) {
+    Map<String, String> pods =
+        observed.pods().stream()
+            .collect(
+                Collectors.groupingBy(
+                    placeOf, Collectors.mapping(ObservedPod::name, Collectors.joining(", "))));
+    return lost(valued, placeOf).entrySet().stream()
+        .filter(place -> place.getValue() > 0)
+        .map(
+            place ->
+                new Problem(
+                    reason,
+                    place.getKey(),
+                    "%s holds all replicas of %s%% of the partitions, in %s"
+                        .formatted(place.getKey(), place.getValue(), pods.get(place.getKey()))))
+        .toList();
+  }
+
+  private static SortedMap<String, Integer> lost(
+      Collection<List<Replicas>> namespaces, Function<ObservedPod, String> placeOf) {
+    SortedMap<String, Integer> percentages = new TreeMap<>();
+    for (List<Replicas> all : namespaces) {
+      int total = Math.max(1, count(all.stream()));
+      for (Replicas one : all) {
+        String place = placeOf.apply(one.pod());
+        int kept = count(all.stream().filter(other -> !placeOf.apply(other.pod()).equals(place)));
+        percentages.merge(place, Math.ceilDiv(100 * (total - kept), total), Math::max);
+      }
+    }
+    return percentages;
+  }
+
+  private static int count(Stream<Replicas> replicas) {
+    return replicas.map(Replicas::partitions).reduce(BigInteger.ZERO, BigInteger::or).bitCount();
+  }
+
+  private Stream<KubernetesNodeAddresses> machines() {
+    return observed.kubernetes().unwatched().nodeAddresses().known().orElse(List.of()).stream();
+  }
+
+  private static String machine(ObservedPod pod) {
+    return pod.nodeName().orElse("");
+  }
+}

@@ -1,0 +1,44 @@
+package io.acko.domain.status;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * What a stable cluster would lose with one Kubernetes node or zone: the percentage of partitions
+ * that have all replicas there, in the worst namespace. It is rounded up, so 0 means none.
+ *
+ * @param lostWithZone empty unless the zone of every node is known
+ * @param zones the zone of each Kubernetes node that could be read; empty text if it has none
+ */
+public record FaultTolerance(
+    SortedMap<String, Integer> lostWithNode,
+    SortedMap<String, Integer> lostWithZone,
+    SortedMap<String, String> zones) {
+  public FaultTolerance {
+    lostWithNode = ImmutableSortedMap.copyOf(lostWithNode);
+    lostWithZone = ImmutableSortedMap.copyOf(lostWithZone);
+    zones = ImmutableSortedMap.copyOf(zones);
+  }
+
+  /** Describes the worst case for a node and for a zone in one line. */
+  public String summary() {
+    return describe("Kubernetes node", lostWithNode) + "; " + describe("zone", lostWithZone);
+  }
+
+  private static String describe(String kind, Map<String, Integer> losses) {
+    return losses.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(
+            worst ->
+                worst.getValue() == 0
+                    ? "survives the loss of any one " + kind
+                    : "would lose "
+                        + worst.getValue()
+                        + "% of the partitions with "
+                        + kind
+                        + " "
+                        + worst.getKey())
+        .orElse("the " + kind + "s are unknown");
+  }
+}
