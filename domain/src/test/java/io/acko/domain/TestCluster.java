@@ -612,7 +612,14 @@ public final class TestCluster {
     TreeMap<String, Reading<SortedSet<String>>> reached = new TreeMap<>();
     reach.forEach((volume, from) -> reached.put(volume, new Reading.Known<>(new TreeSet<>(from))));
     return withUnwatched(
-        new UnwatchedResources(new TreeMap<>(), new Reading.Known<>(new TreeSet<>(open)), reached));
+        new UnwatchedResources(
+            new TreeMap<>(),
+            new Reading.Known<>(new TreeSet<>(open)),
+            reached,
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            new TreeMap<>()));
   }
 
   public TestCluster withUnobservedStatefulSets() {

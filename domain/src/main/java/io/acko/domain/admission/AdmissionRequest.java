@@ -31,23 +31,13 @@ public record AdmissionRequest(
     templates = Map.copyOf(templates);
   }
 
-  /** Creates a request without a cron error. */
-  public AdmissionRequest(
-      AdmissionOperation operation,
-      ValidatedResourceKind kind,
-      Optional<JsonObject> before,
-      JsonObject after,
-      Map<String, ReadResult<JsonObject>> templates) {
-    this(operation, kind, before, after, templates, Optional.empty());
-  }
-
   /** Creates a request without template lookups. */
   public static AdmissionRequest of(
       AdmissionOperation operation,
       ValidatedResourceKind kind,
       Optional<JsonObject> before,
       JsonObject after) {
-    return new AdmissionRequest(operation, kind, before, after, Map.of());
+    return new AdmissionRequest(operation, kind, before, after, Map.of(), Optional.empty());
   }
 
   /** Creates the request for the scale subresource, which carries only the new size. */

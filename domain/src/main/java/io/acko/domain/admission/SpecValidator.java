@@ -74,9 +74,8 @@ public final class SpecValidator {
       case CLUSTER ->
           ValidationInputFactory.ofCluster(
               ValidationInputFactory.names(request), object, template(request, object), before);
-      case TEMPLATE -> ValidationInputFactory.ofTemplate(object, before);
-      case BACKUP, RESTORE, SCHEDULE ->
-          ValidationInputFactory.ofBackup(
+      case TEMPLATE, BACKUP, RESTORE, SCHEDULE ->
+          ValidationInputFactory.ofOtherKind(
               request.kind(),
               object,
               request

@@ -69,23 +69,8 @@ final class ValidationInputFactory {
     return ofCluster(names, spec.without("templateRef").without("overrides"), NO_TEMPLATE);
   }
 
-  /** Creates the input for a template in an admission request. */
-  static ValidationInput ofTemplate(JsonObject object, Optional<ValidationInput> before) {
-    return new ValidationInput(
-        ValidatedResourceKind.TEMPLATE,
-        object,
-        object,
-        NO_CLUSTER,
-        names(object),
-        new ReadResult.NotFound<>(),
-        new ConfigValidator(NO_CLUSTER, List.of()),
-        TemplateConfigValidator.findings(object.map("spec")),
-        Optional.empty(),
-        before);
-  }
-
-  /** Creates the input for a backup, restore or schedule. */
-  static ValidationInput ofBackup(
+  /** Creates the input for a template, backup, restore or schedule. */
+  static ValidationInput ofOtherKind(
       ValidatedResourceKind kind,
       JsonObject object,
       Optional<String> cronError,
@@ -98,7 +83,9 @@ final class ValidationInputFactory {
         names(object),
         NO_TEMPLATE,
         new ConfigValidator(NO_CLUSTER, List.of()),
-        List.of(),
+        kind == ValidatedResourceKind.TEMPLATE
+            ? TemplateConfigValidator.findings(object.map("spec"))
+            : List.of(),
         cronError,
         before);
   }

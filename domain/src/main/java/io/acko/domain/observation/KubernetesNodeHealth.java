@@ -1,8 +1,8 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Timestamps;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
@@ -41,7 +41,7 @@ public record KubernetesNodeHealth(
         status.equals("True")
             ? State.READY
             : status.equals("Unknown") ? State.UNREACHABLE : State.NOT_READY,
-        ready.text("lastTransitionTime").flatMap(KubernetesNodeHealth::time),
+        ready.text("lastTransitionTime").flatMap(Timestamps::parse),
         node.map("spec").list("taints").maps().stream()
             .anyMatch(taint -> taint.text("key").equals(Optional.of(OUT_OF_SERVICE))));
   }
@@ -66,13 +66,5 @@ public record KubernetesNodeHealth(
           case UNREACHABLE -> outOfService ? " is out of service" : " is unreachable";
           case DELETED -> " was deleted";
         };
-  }
-
-  private static Optional<Instant> time(String text) {
-    try {
-      return Optional.of(Instant.parse(text));
-    } catch (DateTimeParseException _) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,16 +1,16 @@
 package io.acko.domain.observation;
 
-import static io.acko.domain.aerospike.info.ClusterInfoCommands.PARTITION_GENERATION;
-import static io.acko.domain.aerospike.info.ClusterInfoCommands.STATISTICS;
-import static io.acko.domain.aerospike.info.IdentityInfoCommands.BUILD;
-import static io.acko.domain.aerospike.info.IdentityInfoCommands.CLUSTER_NAME;
-import static io.acko.domain.aerospike.info.IdentityInfoCommands.NAMESPACES;
-import static io.acko.domain.aerospike.info.IdentityInfoCommands.NODE;
-import static io.acko.domain.aerospike.info.PeerInfoCommands.SERVICE_CLEAR_STD;
+import static io.acko.domain.aerospike.info.InfoCommands.BUILD;
+import static io.acko.domain.aerospike.info.InfoCommands.CLUSTER_NAME;
+import static io.acko.domain.aerospike.info.InfoCommands.NAMESPACES;
+import static io.acko.domain.aerospike.info.InfoCommands.NODE;
+import static io.acko.domain.aerospike.info.InfoCommands.PARTITION_GENERATION;
+import static io.acko.domain.aerospike.info.InfoCommands.SERVICE_CLEAR_STD;
+import static io.acko.domain.aerospike.info.InfoCommands.STATISTICS;
 
-import io.acko.domain.aerospike.info.ClusterInfoCommands;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoCommand;
+import io.acko.domain.aerospike.info.InfoCommands;
 import io.acko.domain.aerospike.info.InfoErrorCode;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.aerospike.info.InfoRequest;
@@ -43,7 +43,7 @@ public record NodeInfoQuery(int size) {
         SERVICE_CLEAR_STD,
         STATISTICS,
         PARTITION_GENERATION,
-        ClusterInfoCommands.replicas(""),
+        InfoCommands.replicas(""),
         stable(),
         NAMESPACES);
   }
@@ -53,10 +53,7 @@ public record NodeInfoQuery(int size) {
     return new InfoRequest(
         first.reading(NAMESPACES).known().orElse(List.of()).stream()
             .<InfoCommand<?>>flatMap(
-                name ->
-                    Stream.of(
-                        ClusterInfoCommands.namespace(name),
-                        ClusterInfoCommands.hasTruncatedSet(name)))
+                name -> Stream.of(InfoCommands.namespace(name), InfoCommands.hasTruncatedSet(name)))
             .toList());
   }
 
@@ -86,7 +83,7 @@ public record NodeInfoQuery(int size) {
   }
 
   private InfoCommand<String> stable() {
-    return ClusterInfoCommands.clusterStable(size);
+    return InfoCommands.clusterStable(size);
   }
 
   private ObservedMembership membership(NodeInfoParser statistics, InfoResponses first) {
@@ -123,14 +120,14 @@ public record NodeInfoQuery(int size) {
       List<String> names, InfoResponses first, InfoResponses answers) {
     SortedMap<String, ObservedNamespace> namespaces = new TreeMap<>();
     for (String name : names) {
-      InfoCommand<InfoFields> command = ClusterInfoCommands.namespace(name);
+      InfoCommand<InfoFields> command = InfoCommands.namespace(name);
       namespaces.put(
           name,
           new NodeInfoParser(answers.reading(command), command.text())
               .namespace(
-                  answers.reading(ClusterInfoCommands.hasTruncatedSet(name)).is(true),
-                  answers.reading(ClusterInfoCommands.fullSets(name)).known().orElse(List.of()),
-                  first.reading(ClusterInfoCommands.replicas(name))));
+                  answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
+                  answers.reading(InfoCommands.fullSets(name)).known().orElse(List.of()),
+                  first.reading(InfoCommands.replicas(name))));
     }
     return Collections.unmodifiableSortedMap(namespaces);
   }

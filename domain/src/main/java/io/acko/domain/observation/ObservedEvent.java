@@ -29,10 +29,7 @@ public record ObservedEvent(
             .replaceAll("")
             .strip()
             .replaceAll("\\s+", " "),
-        event
-            .text("metadata", "resourceVersion")
-            .map(ResourceVersion::new)
-            .orElse(ResourceVersion.ZERO));
+        ObservedObject.versionOf(event));
   }
 
   /** Returns the Event that occurred last. */

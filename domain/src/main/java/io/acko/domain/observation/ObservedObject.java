@@ -25,4 +25,17 @@ public record ObservedObject(
   public Optional<Instant> creationTime() {
     return body.text("metadata", "creationTimestamp").map(Instant::parse);
   }
+
+  /** Returns the UID in the metadata of an object. */
+  public static Uid uidOf(JsonObject object) {
+    return new Uid(object.text("metadata", "uid").orElse(""));
+  }
+
+  /** Returns the version in the metadata of an object or list, or zero. */
+  public static ResourceVersion versionOf(JsonObject object) {
+    return object
+        .text("metadata", "resourceVersion")
+        .map(ResourceVersion::new)
+        .orElse(ResourceVersion.ZERO);
+  }
 }

@@ -33,38 +33,14 @@ public record UnwatchedResourceQuery(
 
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
-      new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>());
+      new UnwatchedResourceQuery(
+          new TreeSet<>(), false, new TreeSet<>(), List.of(), false, new TreeSet<>());
 
   public UnwatchedResourceQuery {
     objects = Collections.unmodifiableSortedSet(new TreeSet<>(objects));
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
     eventsOf = List.copyOf(eventsOf);
     healthOf = Collections.unmodifiableSortedSet(new TreeSet<>(healthOf));
-  }
-
-  /** Creates a query without the health of Kubernetes nodes. */
-  public UnwatchedResourceQuery(
-      SortedSet<ObjectRef> objects,
-      boolean listNodes,
-      SortedSet<String> volumes,
-      List<Uid> eventsOf,
-      boolean nodeAddresses) {
-    this(objects, listNodes, volumes, eventsOf, nodeAddresses, new TreeSet<>());
-  }
-
-  /** Creates a query without Events. */
-  public UnwatchedResourceQuery(
-      SortedSet<ObjectRef> objects, boolean listNodes, SortedSet<String> volumes) {
-    this(objects, listNodes, volumes, List.of());
-  }
-
-  /** Creates a query without node addresses. */
-  public UnwatchedResourceQuery(
-      SortedSet<ObjectRef> objects,
-      boolean listNodes,
-      SortedSet<String> volumes,
-      List<Uid> eventsOf) {
-    this(objects, listNodes, volumes, eventsOf, /* nodeAddresses= */ false);
   }
 
   /**

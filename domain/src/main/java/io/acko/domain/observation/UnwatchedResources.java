@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -38,7 +39,11 @@ public record UnwatchedResources(
       new UnwatchedResources(
           Collections.emptySortedMap(),
           new Reading.Unknown<>("not queried"),
-          Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          Map.of(),
+          new Reading.Unknown<>("not queried"),
+          new TreeMap<>(),
+          new TreeMap<>());
 
   public UnwatchedResources {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -49,31 +54,6 @@ public record UnwatchedResources(
     events = Map.copyOf(events);
     nodeHealth = ImmutableSortedMap.copyOf(nodeHealth);
     volumeHosts = ImmutableSortedMap.copyOf(volumeHosts);
-  }
-
-  /** Creates a result without the health of Kubernetes nodes. */
-  public UnwatchedResources(
-      SortedMap<ObjectRef, ObjectLookup> objects,
-      Reading<SortedSet<String>> schedulableNodes,
-      SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
-      Map<Uid, List<ObservedEvent>> events,
-      Reading<List<KubernetesNodeAddresses>> nodeAddresses) {
-    this(
-        objects,
-        schedulableNodes,
-        volumeNodes,
-        events,
-        nodeAddresses,
-        Collections.emptySortedMap(),
-        Collections.emptySortedMap());
-  }
-
-  /** Creates a result without Events and node addresses. */
-  public UnwatchedResources(
-      SortedMap<ObjectRef, ObjectLookup> objects,
-      Reading<SortedSet<String>> schedulableNodes,
-      SortedMap<String, Reading<SortedSet<String>>> volumeNodes) {
-    this(objects, schedulableNodes, volumeNodes, Map.of(), new Reading.Unknown<>("not queried"));
   }
 
   /** Returns the result of a lookup, which is unclear if there was none. */

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -21,5 +22,9 @@ public record WritePrecondition(Uid uid, ResourceVersion version) {
   /** Returns the precondition that the cluster resource is still as it was observed. */
   public static WritePrecondition of(ClusterResource resource) {
     return new WritePrecondition(resource.uid(), resource.version());
+  }
+
+  public static WritePrecondition of(JsonObject stored) {
+    return new WritePrecondition(ObservedObject.uidOf(stored), ObservedObject.versionOf(stored));
   }
 }

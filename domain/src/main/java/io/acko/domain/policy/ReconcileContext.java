@@ -175,6 +175,14 @@ public record ReconcileContext(
         .orElse(List.of());
   }
 
+  /** Returns the step that deletes an object of this cluster, unless it is gone or terminating. */
+  public List<WriteStep> delete(ObjectRef ref, String why) {
+    return owned(ref).stream()
+        .filter(object -> !object.terminating())
+        .<WriteStep>map(object -> WriteStep.Delete.of(object, why))
+        .toList();
+  }
+
   /** Returns the object if this AerospikeCluster is its controller or may adopt it. */
   public Optional<ObservedObject> owned(ObjectRef ref) {
     return observed().object(ref).filter(object -> resource().manages(object));

@@ -2,12 +2,13 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.aerospike.validation.EffectiveConfig;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.Optional;
@@ -25,13 +26,12 @@ class AcceptedSpecsTest extends AcceptedSpecsContract {
 
   @Override
   protected void start(AcceptedSpecs.Accepted accepted, ClusterSpec spec, String conf) {
-    ConfParseResult parsed = ConfParser.parse(conf);
-    assertThat(parsed).as("%s%n%s", accepted, conf).isInstanceOf(ConfParseResult.Parsed.class);
-    ConfParseResult.Parsed read = (ConfParseResult.Parsed) parsed;
-    assertThat(read.conf().text()).isEqualTo(conf);
+    Reading<ConfFile> parsed = ConfParser.parse(conf);
+    assertThat(parsed).as("%s%n%s", accepted, conf).isInstanceOf(Reading.Known.class);
+    ConfFile read = parsed.known().orElseThrow();
+    assertThat(read.text()).isEqualTo(conf);
     ParameterTable table = ParameterTable.of(ServerVersion.ofImage(spec.image()));
-    EffectiveConfig config =
-        EffectiveConfig.of(Optional.of(ConfDocument.of(read.conf())), "demo", table);
+    EffectiveConfig config = EffectiveConfig.of(Optional.of(ConfDocument.of(read)), "demo", table);
     assertThat(ValidationFinding.errors(ConfigValidationResult.of(config, 0, table).findings()))
         .as("%s%n%s", accepted, conf)
         .isEmpty();

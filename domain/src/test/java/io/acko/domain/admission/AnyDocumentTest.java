@@ -36,7 +36,8 @@ class AnyDocumentTest {
               random.nextInt(4) == 0 ? ValidatedResourceKind.TEMPLATE : request.kind(),
               random.nextBoolean() ? Optional.of(before) : Optional.empty(),
               after,
-              templates(random, documents));
+              templates(random, documents),
+              Optional.empty());
       AdmissionResult admission = SpecValidator.validate(one);
       assertThat(SpecValidator.validate(one)).as("-Dadmission.seed=%d", SEED).isEqualTo(admission);
       assertThat(admission.warnings()).extracting(ValidationFinding::text).doesNotContain("");

@@ -55,7 +55,8 @@ class ReconcileValidationParityTest {
             ValidatedResourceKind.CLUSTER,
             Optional.empty(),
             object,
-            templates(example));
+            templates(example),
+            Optional.empty());
     AdmissionResult admission = SpecValidator.validate(create);
     List<ValidationFinding> rejected =
         switch (admission) {
@@ -123,7 +124,8 @@ class ReconcileValidationParityTest {
                 ValidatedResourceKind.CLUSTER,
                 Optional.of(before),
                 after,
-                example.request().templates()))) {
+                example.request().templates(),
+                Optional.empty()))) {
           case AdmissionResult.Allowed _ -> List.of();
           case AdmissionResult.Denied(var findings, _) -> findings;
         };
@@ -190,7 +192,8 @@ class ReconcileValidationParityTest {
                                 ValidatedResourceKind.CLUSTER,
                                 Optional.of(stored(example)),
                                 example.request().after(),
-                                templates(example)))
+                                templates(example),
+                                Optional.empty()))
                         instanceof AdmissionResult.Denied(var errors, _)
                     && errors.stream().anyMatch(one -> one.rule().equals(example.rule())))
         .toList();

@@ -87,7 +87,8 @@ class UnusualSpecsTest {
             ValidatedResourceKind.CLUSTER,
             Optional.empty(),
             Doc.of("{metadata: {name: demo, namespace: data}}").with("spec", spec),
-            Map.of("t", new ReadResult.Found<>(Doc.of("{spec: {}}"))));
+            Map.of("t", new ReadResult.Found<>(Doc.of("{spec: {}}"))),
+            Optional.empty());
     return SpecValidator.validate(request) instanceof AdmissionResult.Denied denied
         ? denied.findings().stream().map(ValidationFinding::text).toList()
         : List.of();

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -262,7 +261,7 @@ class RefillScriptTest {
         """;
     String[] command =
         RefillScript.command(
-            ((ConfParseResult.Parsed) ConfParser.parse(conf)).conf(), List.of("test", "other"));
+            ConfParser.parse(conf).known().orElseThrow(), List.of("test", "other"));
     command[2] =
         edit.apply(command[2])
             .replace("/refill-command/", "")

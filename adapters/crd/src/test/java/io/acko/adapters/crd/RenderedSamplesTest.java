@@ -9,7 +9,7 @@ import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.ExternalTestFiles;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
+import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.aerospike.config.ServerConfig;
@@ -96,10 +96,7 @@ class RenderedSamplesTest {
                 .isEmpty();
             for (Rack rack : spec.racks()) {
               String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
-              assertThat(ConfParser.parse(text))
-                  .isInstanceOfSatisfying(
-                      ConfParseResult.Parsed.class,
-                      read -> assertThat(read.conf().text()).isEqualTo(text));
+              assertThat(ConfParser.parse(text).known().map(ConfFile::text)).contains(text);
               compare(GOLDEN.resolve(cluster.key().name() + "-" + rack.id() + ".conf"), text);
             }
           }

@@ -32,7 +32,13 @@ public abstract class UnwatchedResourceReaderContract {
     return reader()
         .read(
             cluster.key(),
-            new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
+            new UnwatchedResourceQuery(
+                new TreeSet<>(List.of(ref)),
+                false,
+                new TreeSet<>(),
+                List.of(),
+                false,
+                new TreeSet<>()))
         .of(ref);
   }
 
@@ -96,11 +102,15 @@ public abstract class UnwatchedResourceReaderContract {
     UnwatchedResources unasked =
         reader()
             .read(
-                cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>()));
+                cluster.key(),
+                new UnwatchedResourceQuery(
+                    new TreeSet<>(), false, new TreeSet<>(), List.of(), false, new TreeSet<>()));
     UnwatchedResources asked =
         reader()
             .read(
-                cluster.key(), new UnwatchedResourceQuery(new TreeSet<>(), true, new TreeSet<>()));
+                cluster.key(),
+                new UnwatchedResourceQuery(
+                    new TreeSet<>(), true, new TreeSet<>(), List.of(), false, new TreeSet<>()));
 
     assertThat(unasked.schedulableNodes().known()).isEmpty();
     assertThat(asked.schedulableNodes().known()).isPresent();
@@ -111,7 +121,8 @@ public abstract class UnwatchedResourceReaderContract {
     ClusterResource cluster = environment().createCluster();
     for (boolean requested : List.of(false, true)) {
       UnwatchedResourceQuery query =
-          new UnwatchedResourceQuery(new TreeSet<>(), false, new TreeSet<>(), List.of(), requested);
+          new UnwatchedResourceQuery(
+              new TreeSet<>(), false, new TreeSet<>(), List.of(), requested, new TreeSet<>());
 
       assertThat(reader().read(cluster.key(), query).nodeAddresses().known().isPresent())
           .isEqualTo(requested);

@@ -8,6 +8,7 @@ import io.acko.domain.spec.VolumeSource;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,23 +79,16 @@ final class CapacityRules {
                 });
       }
     }
-    return bytes.entrySet().stream()
-        .flatMap(
-            entry ->
-                capacity(entry.getKey())
-                    .filter(available -> new BigDecimal(entry.getValue()).compareTo(available) > 0)
-                    .flatMap(
-                        available ->
-                            Optional.ofNullable(last.get(entry.getKey()))
-                                .map(
-                                    engine ->
-                                        match(
-                                            layout,
-                                            engine,
-                                            entry.getKey(),
-                                            entry.getValue(),
-                                            available)))
-                    .stream());
+    List<RuleMatch> matches = new ArrayList<>();
+    for (var entry : last.entrySet()) {
+      Volume volume = entry.getKey();
+      BigInteger total = bytes.getOrDefault(volume, BigInteger.ZERO);
+      capacity(volume)
+          .filter(available -> new BigDecimal(total).compareTo(available) > 0)
+          .map(available -> match(layout, entry.getValue(), volume, total, available))
+          .ifPresent(matches::add);
+    }
+    return matches.stream();
   }
 
   private static RuleMatch match(

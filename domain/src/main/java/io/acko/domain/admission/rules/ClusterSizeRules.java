@@ -95,11 +95,7 @@ final class ClusterSizeRules {
               "spec.rackConfig.racks[*].maxUnavailable",
               "{} has no effect: Community Edition does not place replicas by rack, so a PDB per rack could allow the eviction of all replicas of a record",
               "remove it, and use spec.maxUnavailable for the whole cluster",
-              input ->
-                  input
-                      .racks()
-                      .flatMap(rack -> rack.at("maxUnavailable").ifPresent())
-                      .map(SpecField::invalid)));
+              ifSet()));
 
   private ClusterSizeRules() {}
 

@@ -1,5 +1,6 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.admission.rules.RackStorageLayout.DataPath;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Storage;
@@ -8,6 +9,8 @@ import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.storage.StorageLocation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks that the files, devices and directories in the Aerospike configuration are on volumes. */
@@ -23,42 +26,19 @@ final class DataPathRules {
               ENGINE + "device",
               "no volume provides the block device '{}', so the server cannot start",
               "add a volume with volumeMode: Block and aerospike.path: {}",
-              input ->
-                  layouts(input)
-                      .filter(_ -> !isPrivileged(input))
-                      .flatMap(
-                          layout ->
-                              layout.dataPaths("device").stream()
-                                  .filter(device -> !layout.hasDevice(device.name())))
-                      .map(device -> match(device, device.name()))
-                      .distinct()),
+              each("device", DataPathRules::missingDevice)),
           ValidationRule.error(
               "storage-file-on-device",
               ENGINE + "file",
               "'{}' is on volume '{}', which is a raw block device without a filesystem",
               "use device instead of file, or set volumeMode: Filesystem",
-              input ->
-                  layouts(input)
-                      .flatMap(
-                          layout ->
-                              layout.dataPaths("file").stream()
-                                  .flatMap(file -> onDevice(layout, file).stream()))
-                      .distinct()),
+              each("file", DataPathRules::onDevice)),
           ValidationRule.warning(
               "storage-file-without-volume",
               ENGINE + "file",
               "'{}' is not on a volume, so its data is lost when the pod is recreated",
               "add a volume whose aerospike.path is a parent directory of the file",
-              input ->
-                  layouts(input)
-                      .flatMap(
-                          layout ->
-                              layout.dataPaths("file").stream()
-                                  .filter(
-                                      file ->
-                                          layout.storage().volumeContaining(file.name()).isEmpty()))
-                      .map(file -> match(file))
-                      .distinct()),
+              each("file", DataPathRules::withoutVolume)),
           ValidationRule.warning(
               "work-directory-without-volume",
               DIRECTORY,
@@ -70,6 +50,28 @@ final class DataPathRules {
 
   private DataPathRules() {}
 
+  /** Checks each file or device of each rack. */
+  private static Function<ValidationInput, Stream<RuleMatch>> each(
+      String parameter, BiFunction<RackStorageLayout, DataPath, Optional<RuleMatch>> check) {
+    return RackStorageLayout.each(
+        rack ->
+            rack.dataPaths(parameter).stream()
+                .filter(_ -> rack.isKnown())
+                .flatMap(path -> check.apply(rack, path).stream()));
+  }
+
+  private static Optional<RuleMatch> missingDevice(RackStorageLayout layout, DataPath device) {
+    return isPrivileged(layout.input()) || layout.hasDevice(device.name())
+        ? Optional.empty()
+        : Optional.of(device.match(device.name()));
+  }
+
+  private static Optional<RuleMatch> withoutVolume(RackStorageLayout layout, DataPath file) {
+    return layout.storage().volumeContaining(file.name()).isPresent()
+        ? Optional.empty()
+        : Optional.of(file.match());
+  }
+
   private static Stream<RackStorageLayout> layouts(ValidationInput input) {
     return RackStorageLayout.of(input).filter(RackStorageLayout::isKnown);
   }
@@ -79,17 +81,12 @@ final class DataPathRules {
     return input.cluster().pod().serverSecurityContext().isTrue("privileged");
   }
 
-  private static RuleMatch match(RackStorageLayout.DataPath place, Object... more) {
-    return RuleMatch.of(place.path(), JsonValue.of(place.name()), more);
-  }
-
-  private static Optional<RuleMatch> onDevice(
-      RackStorageLayout layout, RackStorageLayout.DataPath file) {
+  private static Optional<RuleMatch> onDevice(RackStorageLayout layout, DataPath file) {
     return layout
         .storage()
         .volumeContaining(file.name())
         .filter(Volume::isBlock)
-        .map(volume -> match(file, volume.name()));
+        .map(volume -> file.match(volume.name()));
   }
 
   private static Stream<RuleMatch> directoryWithoutVolume(ValidationInput input) {

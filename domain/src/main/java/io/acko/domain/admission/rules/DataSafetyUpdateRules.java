@@ -3,7 +3,6 @@ package io.acko.domain.admission.rules;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
@@ -116,7 +115,7 @@ final class DataSafetyUpdateRules {
     return layout
         .entry(sections, name)
         .filter(now -> !now.canonical().equals(old.canonical()))
-        .map(now -> RuleMatch.of(layout.path(now.path()), JsonValue.of(now.text()), old.text()));
+        .map(now -> layout.match(now, old.text()));
   }
 
   private static Map<Integer, RackStorageLayout> byRack(ValidationInput input) {

@@ -16,12 +16,11 @@ final class DuplicateFinder {
       Stream<SpecField> fields, Function<SpecField, ? extends Stream<?>> key) {
     Set<Object> seen = new HashSet<>();
     List<SpecField> repeated = new ArrayList<>();
-    fields.forEach(
-        field ->
-            key.apply(field)
-                .filter(one -> !seen.add(one))
-                .findFirst()
-                .ifPresent(_ -> repeated.add(field)));
+    for (SpecField field : fields.toList()) {
+      if (!key.apply(field).allMatch(seen::add)) {
+        repeated.add(field);
+      }
+    }
     return repeated.stream();
   }
 

@@ -5,13 +5,11 @@ import static io.acko.domain.admission.rules.FieldCheck.ifText;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
 import io.acko.domain.aerospike.config.ServerPort;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressSource.Origin;
 import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -50,7 +48,7 @@ final class NetworkRules {
               "is {}, but clients connect to port 3000 by default",
               "use 3000, or configure this port in the clients and in "
                   + "seedsFinderServices.loadBalancer.targetPort",
-              NetworkRules::unusualPort),
+              RackStorageLayout.each(NetworkRules::unusualPort)),
           ValidationRule.error(
               "load-balancer-range-malformed",
               LOAD_BALANCER + "loadBalancerSourceRanges[*]",
@@ -97,16 +95,10 @@ final class NetworkRules {
         .isEmpty();
   }
 
-  private static Stream<RuleMatch> unusualPort(ValidationInput input) {
-    BigInteger usual = BigInteger.valueOf(ServerPort.SERVICE.number());
-    return RackStorageLayout.of(input)
-        .flatMap(
-            layout ->
-                layout
-                    .network("service")
-                    .flatMap(service -> service.entry("port").stream())
-                    .filter(port -> !port.canonical().equals(usual.toString()))
-                    .map(port -> RuleMatch.of(layout.path(port.path()), JsonValue.of(port.text()))))
-        .distinct();
+  private static Stream<RuleMatch> unusualPort(RackStorageLayout rack) {
+    return rack.network("service")
+        .flatMap(service -> service.entry("port").stream())
+        .filter(port -> !port.canonical().equals(String.valueOf(ServerPort.SERVICE.number())))
+        .map(rack::match);
   }
 }

@@ -70,13 +70,7 @@ final class RackConsistencyRules {
     return rack.entry(sections, name)
         .filter(rack::isValid)
         .filter(other -> one.filter(own -> !own.canonical().equals(other.canonical())).isPresent())
-        .map(
-            other ->
-                RuleMatch.of(
-                    rack.path(other.path()),
-                    JsonValue.of(other.text()),
-                    one.map(ConfigValue::text).orElse(""),
-                    id(first)));
+        .map(other -> rack.match(other, one.map(ConfigValue::text).orElse(""), id(first)));
   }
 
   private static Stream<RuleMatch> factors(ValidationInput input) {

@@ -25,7 +25,11 @@ record RackStorageLayout(
   private static final String ENGINE = "storage-engine";
 
   /** A file, device or directory, with the path of the field that names it. */
-  record DataPath(String path, String name) {}
+  record DataPath(String path, String name) {
+    RuleMatch match(Object... more) {
+      return RuleMatch.of(path, JsonValue.of(name), more);
+    }
+  }
 
   /** Returns the layout of each rack. */
   static Stream<RackStorageLayout> of(ValidationInput subject) {

@@ -100,7 +100,7 @@ final class ServerPathRules {
                           data.outlivesPod()
                               && (data.equals(directory) || data.parent().equals(directory)))
                   .limit(1)
-                  .map(data -> RuleMatch.of(lua.path(), JsonValue.of(lua.name()), data.text()));
+                  .map(data -> lua.match(data.text()));
             });
   }
 
@@ -111,9 +111,7 @@ final class ServerPathRules {
             .volumeContaining(directory)
             .map(volume -> volume.isWritable() || volume.isBlock())
             .orElse(WRITABLE.contains(directory));
-    return exists
-        ? Stream.empty()
-        : Stream.of(RuleMatch.of(setting.path(), JsonValue.of(setting.name()), directory));
+    return exists ? Stream.empty() : Stream.of(setting.match(directory));
   }
 
   private static boolean isMountPoint(RackStorageLayout rack, String path) {
@@ -146,7 +144,7 @@ final class ServerPathRules {
                     .volumeContaining(data.name())
                     .filter(Volume::isHostPath)
                     .filter(volume -> !hasSubPathPerPod(volume))
-                    .map(one -> RuleMatch.of(data.path(), JsonValue.of(data.name()), one.name()))
+                    .map(one -> data.match(one.name()))
                     .stream());
   }
 

@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.conffile;
 
+import io.acko.domain.failure.Reading;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,19 +24,19 @@ public final class ConfParser {
   private record Open(String name, List<String> label, List<ConfItem> items) {}
 
   /** Returns the syntax tree, or the first syntax error. */
-  public static ConfParseResult parse(String text) {
+  public static Reading<ConfFile> parse(String text) {
     ConfParser parser = new ConfParser();
     int number = 0;
     for (String line : LINE_END.split(text, -1)) {
       number++;
       String why = parser.read(line);
       if (!why.isEmpty()) {
-        return new ConfParseResult.SyntaxError(number, why);
+        return new Reading.Unknown<>("line " + number + ": " + why);
       }
     }
     return parser.open.size() == 1
-        ? new ConfParseResult.Parsed(new ConfFile(parser.open.element().items()))
-        : new ConfParseResult.SyntaxError(number, "parsing - final context missing '}'?");
+        ? new Reading.Known<>(new ConfFile(parser.open.element().items()))
+        : new Reading.Unknown<>("line " + number + ": parsing - final context missing '}'?");
   }
 
   /** Parses one line and returns its error, or the empty string. */

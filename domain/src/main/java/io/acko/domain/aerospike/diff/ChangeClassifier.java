@@ -8,16 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Determines the impact of changing one parameter, from the parameter table. */
-final class ChangeClassifier {
-  private final ParameterTable table;
-  private final FlattenedConfig before;
-  private final FlattenedConfig after;
-
-  ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedConfig after) {
-    this.table = table;
-    this.before = before;
-    this.after = after;
-  }
+record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedConfig after) {
 
   /** Classifies a changed parameter; empty if the change has no effect on the server. */
   Optional<ParameterChange> of(ParameterKey key) {
@@ -30,20 +21,14 @@ final class ChangeClassifier {
     if (newValue.equals(effective(before, key, parameter))) {
       return Optional.empty();
     }
-    return switch (ChangeImpact.of(parameter, isBacked(key.section()))) {
+    ChangeImpact impact = ChangeImpact.of(parameter, isBacked(key.section()));
+    return switch (impact) {
       case NONE -> Optional.empty();
       case FORBIDDEN ->
           Optional.of(
-              change(
-                  key,
-                  ChangeImpact.FORBIDDEN,
-                  "Aerospike nodes with different values form separate clusters"));
+              change(key, impact, "Aerospike nodes with different values form separate clusters"));
       case NEW_VOLUME_OR_WIPE ->
-          Optional.of(
-              change(
-                  key,
-                  ChangeImpact.NEW_VOLUME_OR_WIPE,
-                  "the data in the previous location is no longer read"));
+          Optional.of(change(key, impact, "the data in the previous location is no longer read"));
       case DYNAMIC, RESTART ->
           Optional.of(
               shrinksFile(key)

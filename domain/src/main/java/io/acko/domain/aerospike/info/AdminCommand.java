@@ -34,10 +34,10 @@ public sealed interface AdminCommand {
   /** Returns the info command to send. */
   default InfoCommand<OkResponse> command() {
     return switch (this) {
-      case SetConfig(SetConfigCommand change) -> ConfigInfoCommands.change(change);
-      case TipClear(List<HostAndPort> seeds) -> PeerInfoCommands.tipClear(seeds);
-      case AlumniReset _ -> PeerInfoCommands.SERVICES_ALUMNI_RESET;
-      case Recluster _ -> ClusterInfoCommands.RECLUSTER;
+      case SetConfig(SetConfigCommand change) -> InfoCommands.change(change);
+      case TipClear(List<HostAndPort> seeds) -> InfoCommands.tipClear(seeds);
+      case AlumniReset _ -> InfoCommands.SERVICES_ALUMNI_RESET;
+      case Recluster _ -> InfoCommands.RECLUSTER;
     };
   }
 }

@@ -17,7 +17,7 @@ public sealed interface AdminCommandOutcome {
   /** Converts a response, which is unknown if the server was unreachable. */
   static AdminCommandOutcome of(Reading<InfoResponse<OkResponse>> response) {
     return switch (response) {
-      case Reading.Known<InfoResponse<OkResponse>>(InfoResponse<OkResponse> answer) -> of(answer);
+      case Reading.Known(InfoResponse<OkResponse> answer) -> of(answer);
       case Reading.Unknown<InfoResponse<OkResponse>>(String why) -> new Unknown(why);
     };
   }

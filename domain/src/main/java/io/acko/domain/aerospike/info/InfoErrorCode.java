@@ -24,8 +24,6 @@ public record InfoErrorCode(int number) {
   /** The namespace is missing from the command or unknown to this Aerospike node. */
   public static final InfoErrorCode NAMESPACE = new InfoErrorCode(20);
 
-  public static final InfoErrorCode ENTERPRISE_ONLY = new InfoErrorCode(25);
-
   /** Formats an error text with this code, as the server does. */
   String format(String text) {
     if (equals(NOT_PRINCIPAL)) {

@@ -18,7 +18,7 @@ public record ConfigParameter(
     String unit,
     ParameterDefault defaultValue,
     ParameterMutability mutability,
-    Edition edition,
+    boolean isEnterpriseOnly,
     Set<ParameterFlag> flags,
     int maxOccurrences,
     Optional<ServerVersion> since) {
@@ -36,7 +36,7 @@ public record ConfigParameter(
         "",
         new ParameterDefault.None(),
         ParameterMutability.STATIC,
-        Edition.COMMUNITY,
+        /* isEnterpriseOnly= */ false,
         Set.of(),
         Integer.MAX_VALUE,
         Optional.empty());
@@ -45,10 +45,6 @@ public record ConfigParameter(
   /** Returns whether the parameter has this flag. */
   public boolean is(ParameterFlag flag) {
     return flags.contains(flag);
-  }
-
-  public boolean isEnterpriseOnly() {
-    return edition == Edition.ENTERPRISE;
   }
 
   public boolean isRepeatable() {

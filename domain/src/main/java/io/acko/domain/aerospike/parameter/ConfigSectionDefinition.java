@@ -14,7 +14,7 @@ public record ConfigSectionDefinition(
     String context,
     String name,
     Kind kind,
-    Edition edition,
+    boolean isEnterpriseOnly,
     Optional<String> plural,
     Optional<ServerVersion> since) {
 
@@ -45,9 +45,5 @@ public record ConfigSectionDefinition(
   /** Returns the context of the contents for one type of this section. */
   public String innerContext(String type) {
     return innerContext() + "-" + type;
-  }
-
-  public boolean isEnterpriseOnly() {
-    return edition == Edition.ENTERPRISE;
   }
 }

@@ -4,19 +4,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** One of a fixed set of values, such as a mode or a policy. */
-public record EnumValueType(List<String> values) implements ValueType {
+public record EnumValueType(List<String> values) implements SingleTokenType {
   public EnumValueType {
     values = List.copyOf(values);
   }
 
   @Override
-  public Optional<String> validate(List<String> words) {
-    return SingleTokenCheck.validate(
-        words,
-        word ->
-            values.contains(word)
-                ? Optional.empty()
-                : Optional.of("has unknown value '" + word + "'"));
+  public Optional<String> validateToken(String word) {
+    return values.contains(word)
+        ? Optional.empty()
+        : Optional.of("has unknown value '" + word + "'");
   }
 
   @Override

@@ -6,15 +6,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A 64-bit hexadecimal number. */
-record HexValueType() implements ValueType {
+record HexValueType() implements SingleTokenType {
   @Override
-  public Optional<String> validate(List<String> words) {
-    return SingleTokenCheck.validate(
-        words,
-        word ->
-            word.matches("(0[xX])?[0-9a-fA-F]{1,16}") && !word.matches("(0[xX])?0+")
-                ? Optional.empty()
-                : Optional.of("must be a non-zero 64-bit hex number, not " + word));
+  public Optional<String> validateToken(String word) {
+    return word.matches("(0[xX])?[0-9a-fA-F]{1,16}") && !word.matches("(0[xX])?0+")
+        ? Optional.empty()
+        : Optional.of("must be a non-zero 64-bit hex number, not " + word);
   }
 
   @Override

@@ -45,7 +45,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
           default -> throw new IllegalStateException(invalid("kind of section", words[1]));
         };
     return new ConfigSectionDefinition(
-        context, name, kind, edition(cells.get(1)), flag(2, "plural"), since(2));
+        context, name, kind, isEnterpriseOnly(cells.get(1)), flag(2, "plural"), since(2));
   }
 
   private static ConfigSectionDefinition.Named named(NumberRange bounds) {
@@ -64,7 +64,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
         cells.get(1).equals("-") ? "" : cells.get(1),
         fallback(cells.get(2)),
         setConfig(cells.get(3)),
-        edition(cells.get(4)),
+        isEnterpriseOnly(cells.get(4)),
         flags(),
         most(),
         since(5));
@@ -121,10 +121,10 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     throw new IllegalStateException(invalid("set-config", cell));
   }
 
-  private Edition edition(String cell) {
+  private boolean isEnterpriseOnly(String cell) {
     return switch (cell) {
-      case "ce" -> Edition.COMMUNITY;
-      case "ee" -> Edition.ENTERPRISE;
+      case "ce" -> false;
+      case "ee" -> true;
       default -> throw new IllegalStateException(invalid("edition", cell));
     };
   }

@@ -114,6 +114,11 @@ public final class ParameterTable {
     return Optional.ofNullable(parameters.get(key(context, name)));
   }
 
+  /** Returns the default of a parameter, unless it has none or the server computes it. */
+  public Optional<String> defaultOf(String context, String name) {
+    return parameter(context, name).flatMap(parameter -> parameter.defaultValue().literal());
+  }
+
   /** Finds a section by context and by its name or plural name. */
   public Optional<ConfigSectionDefinition> section(String context, String name) {
     ConfigSectionDefinition named = sections.get(key(context, name));

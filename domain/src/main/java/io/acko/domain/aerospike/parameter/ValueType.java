@@ -8,15 +8,7 @@ import java.util.regex.Pattern;
 
 /** The type of a parameter value. Error texts follow those of the server (8.1.2). */
 public sealed interface ValueType
-    permits ValueType.Bool,
-        ValueType.Int,
-        ValueType.Seconds,
-        EnumValueType,
-        HexValueType,
-        StringValueType,
-        HostPortValueType,
-        LogLevelValueType,
-        DevicePathValueType {
+    permits SingleTokenType, HostPortValueType, LogLevelValueType, DevicePathValueType {
 
   /** Returns why the tokens are invalid, without the parameter name; empty if they are valid. */
   Optional<String> validate(List<String> words);
@@ -35,18 +27,15 @@ public sealed interface ValueType
   }
 
   /** True or false, case-insensitive. */
-  record Bool() implements ValueType {
+  record Bool() implements SingleTokenType {
     /** Matches ASCII only; {@code equalsIgnoreCase} would also accept some non-ASCII letters. */
     private static final Pattern WORDS = Pattern.compile("(?i)true|false");
 
     @Override
-    public Optional<String> validate(List<String> words) {
-      return SingleTokenCheck.validate(
-          words,
-          word ->
-              WORDS.matcher(word).matches()
-                  ? Optional.empty()
-                  : Optional.of("must be true or false, not " + word));
+    public Optional<String> validateToken(String word) {
+      return WORDS.matcher(word).matches()
+          ? Optional.empty()
+          : Optional.of("must be true or false, not " + word);
     }
 
     @Override
@@ -61,19 +50,15 @@ public sealed interface ValueType
   }
 
   /** An integer with an optional size unit. */
-  record Int(NumberRange bounds, boolean powerOfTwo) implements ValueType {
+  record Int(NumberRange bounds, boolean powerOfTwo) implements SingleTokenType {
     private static final Pattern KUBERNETES_QUANTITY = Pattern.compile("[0-9]{1,40}[KMGTP]i");
 
     @Override
-    public Optional<String> validate(List<String> words) {
-      return SingleTokenCheck.validate(
-          words,
-          word ->
-              bounds
-                  .read(word, ConfNumberParser::size)
-                  .map(
-                      number -> bounds.validate(number, word).or(() -> notPowerOfTwo(number, word)))
-                  .orElse(Optional.of("must be an unsigned number, not " + word)));
+    public Optional<String> validateToken(String word) {
+      return bounds
+          .read(word, ConfNumberParser::size)
+          .map(number -> bounds.validate(number, word).or(() -> notPowerOfTwo(number, word)))
+          .orElse(Optional.of("must be an unsigned number, not " + word));
     }
 
     /** Suggests the Aerospike spelling of a Kubernetes quantity such as {@code 4Gi}. */
@@ -106,19 +91,15 @@ public sealed interface ValueType
   }
 
   /** A duration in seconds, with an optional time unit. */
-  record Seconds(NumberRange bounds) implements ValueType {
+  record Seconds(NumberRange bounds) implements SingleTokenType {
     @Override
-    public Optional<String> validate(List<String> words) {
-      return SingleTokenCheck.validate(
-          words,
-          word ->
-              bounds
-                  .read(word, ConfNumberParser::seconds)
-                  .map(number -> bounds.validate(number, word))
-                  .orElse(
-                      Optional.of(
-                          "must be an unsigned number with time unit (s, m, h, or d), not "
-                              + word)));
+    public Optional<String> validateToken(String word) {
+      return bounds
+          .read(word, ConfNumberParser::seconds)
+          .map(number -> bounds.validate(number, word))
+          .orElse(
+              Optional.of(
+                  "must be an unsigned number with time unit (s, m, h, or d), not " + word));
     }
 
     @Override

@@ -1,24 +1,16 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.aerospike.parameter.ConfigParameter;
-import io.acko.domain.aerospike.parameter.ParameterDefault;
 import java.math.BigInteger;
 
 /**
  * Checks the Community Edition limit on unique data per Aerospike node: the sum over all namespaces
  * of size / (2 x replication factor) (8.1.2).
  */
-final class CommunityDataLimit {
+record CommunityDataLimit(ConfigRuleContext context) {
   private static final BigInteger DATA_LIMIT = BigInteger.valueOf(640).shiftLeft(30);
 
   /** Divisible by every replication factor, so that no division is rounded. */
   private static final int SHARES = 840;
-
-  private final ConfigRuleContext context;
-
-  CommunityDataLimit(ConfigRuleContext context) {
-    this.context = context;
-  }
 
   void validate() {
     BigInteger shares = BigInteger.ZERO;
@@ -38,13 +30,8 @@ final class CommunityDataLimit {
   }
 
   private long defaultFactor() {
-    return context
-        .table()
-        .parameter("namespace", "replication-factor")
-        .map(ConfigParameter::defaultValue)
-        .flatMap(ParameterDefault::literal)
-        .map(Long::parseLong)
-        .orElseThrow();
+    return Long.parseLong(
+        context.table().defaultOf("namespace", "replication-factor").orElseThrow());
   }
 
   /** Returns the configured size. The size of a raw device is unknown here. */

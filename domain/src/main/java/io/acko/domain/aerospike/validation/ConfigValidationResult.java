@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.RuleDescriptor;
 import io.acko.domain.failure.ValidationFinding;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,11 +21,15 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
 
   /** The messages of all configuration rules. */
   public static final List<RuleDescriptor> RULES =
-      Stream.of(ConfigSyntaxRules.ALL, CrossFieldRules.ALL, ConfigNormalizationRules.ALL)
-          .flatMap(List::stream)
+      Stream.<ConfigRule[]>of(
+              ConfigSyntaxRules.values(),
+              CrossFieldRules.values(),
+              ConfigNormalizationRules.values())
+          .flatMap(Arrays::stream)
+          .map(ConfigRule::descriptor)
           .toList();
 
-  private static final List<RuleDescriptor> MISSING_SETTING =
+  private static final List<ConfigRule> MISSING_SETTING =
       List.of(
           CrossFieldRules.NO_NAMESPACE,
           CrossFieldRules.NO_STORAGE_ENGINE,
@@ -59,13 +64,14 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
 
   /** A setting that has a syntax error or a misspelled name is not also reported as missing. */
   private static boolean isCausedBy(List<ValidationFinding> errors, ValidationFinding finding) {
-    return MISSING_SETTING.stream().anyMatch(rule -> rule.id().equals(finding.rule()))
+    return MISSING_SETTING.stream().anyMatch(rule -> rule.descriptor().id().equals(finding.rule()))
         && errors.stream().anyMatch(error -> causes(error, finding));
   }
 
   private static boolean causes(ValidationFinding error, ValidationFinding finding) {
     String path = finding.path();
-    String section = finding.rule().equals(CrossFieldRules.NO_BACKING.id()) ? path : parent(path);
+    String section =
+        finding.rule().equals(CrossFieldRules.NO_BACKING.descriptor().id()) ? path : parent(path);
     return error.path().equals(path)
         || error.path().equals(path + ".type")
         || (UnknownParameterHints.isMisspelling(error) && parent(error.path()).equals(section));

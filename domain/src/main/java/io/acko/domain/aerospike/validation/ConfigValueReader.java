@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.EnumValueType;
 import io.acko.domain.aerospike.parameter.ParameterFlag;
 import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses and validates the values of one parameter. */
-final class ConfigValueReader {
+record ConfigValueReader(ParameterTable table, List<ValidationFinding> findings) {
   private static final int MAX_SHOWN_LENGTH = 100;
 
   /**
@@ -28,14 +29,6 @@ final class ConfigValueReader {
    */
   private static final Set<String> NOT_IN_PREFLIGHT = Set.of("filesize", "min-cluster-size");
 
-  private final ParameterTable table;
-  private final List<ValidationFinding> findings;
-
-  ConfigValueReader(ParameterTable table, List<ValidationFinding> findings) {
-    this.table = table;
-    this.findings = findings;
-  }
-
   /** Returns the values that can be rendered, and reports the others. */
   List<ConfigValue> read(
       ConfigLocation location, String path, ConfigParameter parameter, JsonValue value) {
@@ -43,13 +36,7 @@ final class ConfigValueReader {
       findings.add(ConfigSyntaxRules.ENTERPRISE_PARAMETER.finding(path, parameter.name()));
       return List.of();
     }
-    if (!table.supports(parameter.since())) {
-      findings.add(
-          ConfigSyntaxRules.REQUIRES_NEWER_SERVER.finding(
-              path,
-              parameter.name(),
-              table.version().text(),
-              parameter.since().orElseThrow().text()));
+    if (!isSupported(path, parameter.name(), parameter.since())) {
       return List.of();
     }
     if (parameter.is(ParameterFlag.DEPRECATED)) {
@@ -164,5 +151,15 @@ final class ConfigValueReader {
     return text.codePointCount(0, text.length()) <= MAX_SHOWN_LENGTH
         ? text
         : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_LENGTH)) + "...";
+  }
+
+  /** Returns whether the server knows a parameter or section, and reports it if not. */
+  boolean isSupported(String path, String name, Optional<ServerVersion> since) {
+    if (!table.supports(since)) {
+      findings.add(
+          ConfigSyntaxRules.REQUIRES_NEWER_SERVER.finding(
+              path, name, table.version().text(), since.orElseThrow().text()));
+    }
+    return table.supports(since);
   }
 }

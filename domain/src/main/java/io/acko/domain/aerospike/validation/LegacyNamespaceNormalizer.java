@@ -3,7 +3,6 @@ package io.acko.domain.aerospike.validation;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ValueType;
-import io.acko.domain.failure.RuleDescriptor;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
@@ -19,17 +18,9 @@ import java.util.Optional;
  * <p>ACKO admits them, although the server rejects them at startup. They are translated with a
  * warning, so that existing resources still apply.
  */
-final class LegacyNamespaceNormalizer {
+record LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> findings) {
   private static final String DATA_SIZE = "data-size";
   private static final String IN_MEMORY = "data-in-memory";
-
-  private final ParameterTable table;
-  private final List<ValidationFinding> findings;
-
-  LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> findings) {
-    this.table = table;
-    this.findings = findings;
-  }
 
   JsonObject translate(JsonObject document) {
     if (!(document.get("namespaces").orElse(null) instanceof JsonArray(List<JsonValue> items))) {
@@ -77,7 +68,7 @@ final class LegacyNamespaceNormalizer {
     if (value.isEmpty() || !(value.get() instanceof JsonBoolean(boolean inMemory))) {
       return engine;
     }
-    RuleDescriptor rule =
+    ConfigRule rule =
         inMemory ? ConfigNormalizationRules.IN_MEMORY : ConfigNormalizationRules.NOT_IN_MEMORY;
     findings.add(rule.finding(here + "." + IN_MEMORY));
     JsonObject rest = engine.without(IN_MEMORY);
@@ -95,7 +86,7 @@ final class LegacyNamespaceNormalizer {
             && engine.get(DATA_SIZE).isEmpty();
     String moved = path + "." + StorageEngine.SECTION + "." + DATA_SIZE;
     if (misplaced.isPresent()) {
-      RuleDescriptor rule =
+      ConfigRule rule =
           needs
               ? ConfigNormalizationRules.DATA_SIZE_MOVED
               : ConfigNormalizationRules.DATA_SIZE_IGNORED;

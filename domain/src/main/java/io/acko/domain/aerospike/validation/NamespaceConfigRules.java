@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.failure.RuleDescriptor;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -8,14 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Cross-field checks of the namespace sections (8.1.2). */
-final class NamespaceConfigRules {
+record NamespaceConfigRules(ConfigRuleContext context) {
   private static final int MAX_NAMESPACES = 2;
-
-  private final ConfigRuleContext context;
-
-  NamespaceConfigRules(ConfigRuleContext context) {
-    this.context = context;
-  }
 
   void validate() {
     count();
@@ -133,7 +126,7 @@ final class NamespaceConfigRules {
     }
   }
 
-  private void report(RuleDescriptor rule, String path, Object... words) {
+  private void report(ConfigRule rule, String path, Object... words) {
     context.findings().add(rule.finding(path, words));
   }
 }

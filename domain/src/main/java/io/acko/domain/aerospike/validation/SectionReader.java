@@ -16,13 +16,16 @@ import java.util.List;
  */
 final class SectionReader {
   private static final String NAME = "name";
+  private static final int MAX_PATH_LENGTH = 1000;
 
   private final ConfigStanzaReader reader;
+  private final ConfigValueReader values;
   private final ParameterTable table;
   private final List<ValidationFinding> findings;
 
   SectionReader(ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
     this.reader = reader;
+    this.values = new ConfigValueReader(table, findings);
     this.table = table;
     this.findings = findings;
   }
@@ -37,14 +40,11 @@ final class SectionReader {
       findings.add(ConfigSyntaxRules.ENTERPRISE_SECTION.finding(path, section.name()));
       return List.of();
     }
-    if (!table.supports(section.since())) {
-      findings.add(
-          ConfigSyntaxRules.REQUIRES_NEWER_SERVER.finding(
-              path, section.name(), table.version().text(), section.since().orElseThrow().text()));
+    if (!values.isSupported(path, section.name(), section.since())) {
       return List.of();
     }
     if (location.context().isEmpty() && section.name().equals("logging")) {
-      return new LogSinkReader(reader, table, findings).read(location, path, section, value);
+      return logging(location, path, section, value);
     }
     return switch (section.kind()) {
       case ConfigSectionDefinition.Ignored _ -> List.of();
@@ -163,5 +163,47 @@ final class SectionReader {
   private List<ParsedConfigSection> notAMap(String path, String name) {
     findings.add(ConfigSyntaxRules.NOT_A_MAP.finding(path, name));
     return List.of();
+  }
+
+  /** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
+  private List<ParsedConfigSection> logging(
+      ConfigLocation location, String path, ConfigSectionDefinition logging, JsonValue value) {
+    if (!(value instanceof JsonArray(List<JsonValue> items))) {
+      findings.add(ConfigSyntaxRules.LOGGING_NOT_A_LIST.finding(path));
+      return List.of();
+    }
+    ConfigLocation inside = location.inside(logging.innerContext(), path);
+    List<ConfigElement> sinks = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      sinks.addAll(sink(inside, path + "[" + i + "]", items.get(i).asMap()));
+    }
+    return List.of(
+        new ParsedConfigSection(logging.innerContext(), logging.name(), List.of(), path, sinks));
+  }
+
+  private List<ParsedConfigSection> sink(ConfigLocation location, String path, JsonObject sink) {
+    String name = sink.text("name").orElse("");
+    if (!ConfTokens.isToken(name) || ConfTokens.bytes(name) > MAX_PATH_LENGTH) {
+      findings.add(
+          ConfigSyntaxRules.SINK_NAME.finding(
+              path + ".name",
+              name.isEmpty()
+                  ? "the sink has no name"
+                  : "'" + ConfigValueReader.printable(name) + "' is not a valid sink name"));
+      return List.of();
+    }
+    String kind =
+        switch (name) {
+          case "console", "stderr" -> "console";
+          case "syslog" -> "syslog";
+          default -> "file";
+        };
+    List<String> label = kind.equals("file") ? List.of(name) : List.of();
+    return table.section(location.context(), kind).stream()
+        .map(
+            section ->
+                reader.block(
+                    location, path, section.innerContext(), kind, label, sink.without("name")))
+        .toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.validation;
 
-import io.acko.domain.failure.RuleDescriptor;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -8,15 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Cross-field checks of the service and network sections (8.1.2). */
-final class ServiceNetworkRules {
+record ServiceNetworkRules(ConfigRuleContext context) {
   private static final List<String> LISTENERS = List.of("service", "fabric", "heartbeat", "admin");
   private static final String ENFORCED = "enforce-best-practices";
-
-  private final ConfigRuleContext context;
-
-  ServiceNetworkRules(ConfigRuleContext context) {
-    this.context = context;
-  }
 
   void validate() {
     context.root().stanzas("service").forEach(this::identity);
@@ -115,17 +108,11 @@ final class ServiceNetworkRules {
   private BigInteger orDefault(ParsedConfigSection stanza, String name) {
     return stanza
         .number(name)
-        .or(
-            () ->
-                context
-                    .table()
-                    .parameter(stanza.context(), name)
-                    .flatMap(parameter -> parameter.defaultValue().literal())
-                    .map(BigInteger::new))
+        .or(() -> context.table().defaultOf(stanza.context(), name).map(BigInteger::new))
         .orElse(BigInteger.ZERO);
   }
 
-  private void report(RuleDescriptor rule, String path, Object... words) {
+  private void report(ConfigRule rule, String path, Object... words) {
     context.findings().add(rule.finding(path, words));
   }
 }

@@ -18,19 +18,13 @@ final class ClientServices {
    * does not own that field.
    */
   static List<WriteStep> apply(ReconcileContext context, Manifest desired) {
-    Optional<ObservedObject> headless =
-        context.owned(desired.ref()).filter(ClientServices::isHeadless);
-    return headless
-        .map(service -> remove(service, "it is headless and clusterIP is immutable"))
-        .orElseGet(() -> context.apply(desired));
+    return context.owned(desired.ref()).filter(ClientServices::isHeadless).isPresent()
+        ? context.delete(desired.ref(), "it is headless and clusterIP is immutable")
+        : context.apply(desired);
   }
 
   /** A headless Service cannot be given a cluster IP later, so it must be recreated. */
   private static boolean isHeadless(ObservedObject service) {
     return service.body().text("spec", "clusterIP").equals(NONE);
-  }
-
-  static List<WriteStep> remove(ObservedObject service, String why) {
-    return service.terminating() ? List.of() : List.of(WriteStep.Delete.of(service, why));
   }
 }

@@ -2,10 +2,8 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.manifest.MonitoringManifests;
 import io.acko.domain.observation.ObjectLookup;
-import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -15,7 +13,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Manages the metrics Service, the ServiceMonitor and the PrometheusRule.
@@ -66,13 +63,6 @@ public final class MonitoringPolicy implements ReconcilePolicy {
   }
 
   private static List<WriteStep> delete(ReconcileContext context, ObjectRef ref) {
-    Optional<ObservedObject> there = context.owned(ref).filter(object -> !object.terminating());
-    return there
-        .<WriteStep>map(
-            object ->
-                new WriteStep.Delete(
-                    ref, WritePrecondition.of(object), "it is disabled in spec.monitoring"))
-        .stream()
-        .toList();
+    return context.delete(ref, "it is disabled in spec.monitoring");
   }
 }

@@ -45,9 +45,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
       ReconcileContext context, List<ObjectKind> kinds, String why) {
     return kinds.stream()
         .map(context.names()::networkPolicy)
-        .flatMap(ref -> context.owned(ref).stream())
-        .filter(policy -> !policy.terminating())
-        .<WriteStep>map(policy -> WriteStep.Delete.of(policy, why))
+        .flatMap(ref -> context.delete(ref, why).stream())
         .toList();
   }
 }

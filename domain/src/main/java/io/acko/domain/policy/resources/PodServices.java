@@ -46,7 +46,6 @@ final class PodServices {
     context
         .observed()
         .objects(ObjectKind.SERVICE)
-        .filter(object -> context.resource().manages(object))
         .filter(
             object ->
                 podOf(object)
@@ -55,8 +54,8 @@ final class PodServices {
         .forEach(
             object ->
                 steps.addAll(
-                    ClientServices.remove(
-                        object,
+                    context.delete(
+                        object.ref(),
                         desired.isPresent()
                             ? "its pod was scaled down"
                             : "spec.podService was removed")));

@@ -49,7 +49,9 @@ public final class PvcPolicy implements ReconcilePolicy {
     Stream<WriteStep> gone =
         Stream.concat(
             PendingPvcDeletions.of(context).stream(),
-            over ? Stream.concat(remove(left), discarded.stream()) : Stream.of());
+            over
+                ? Stream.concat(left.stream().map(PvcPolicy::remove), discarded.stream())
+                : Stream.of());
     List<WriteStep> steps = new ArrayList<>(Stream.concat(kept.stream(), gone).toList());
     List<ObjectRef> written = steps.stream().map(WriteStep::target).toList();
     pvcs.all().stream()
@@ -132,10 +134,6 @@ public final class PvcPolicy implements ReconcilePolicy {
     return desired.matches(pvc.object())
         ? Optional.empty()
         : Optional.of(new WriteStep.Apply(desired, Optional.of(pvc.object().uid())));
-  }
-
-  private static Stream<WriteStep> remove(List<Pvc> left) {
-    return left.stream().map(PvcPolicy::remove);
   }
 
   private static WriteStep remove(Pvc pvc) {

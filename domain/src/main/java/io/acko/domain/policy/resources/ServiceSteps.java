@@ -43,9 +43,6 @@ final class ServiceSteps {
           ServiceManifests.seed(context.resource(), desired.get(), hasOnlyJoiningPods(context)));
     }
     String reason = "spec.seedsFinderServices.loadBalancer was removed";
-    return context
-        .owned(context.names().seedService())
-        .map(service -> ClientServices.remove(service, reason))
-        .orElse(List.of());
+    return context.delete(context.names().seedService(), reason);
   }
 }

@@ -2,7 +2,6 @@ package io.acko.domain.state.dynamicconfig;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
@@ -14,7 +13,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,10 +47,8 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
 
   /** Returns the factors in the data of a ConfigMap; none if its file cannot be parsed. */
   public static ReplicationFactors inFile(JsonObject data) {
-    return switch (ConfParser.parse(data.text("aerospike.conf").orElse(""))) {
-      case ConfParseResult.Parsed(ConfFile conf) -> of(conf.blocks("namespace"));
-      case ConfParseResult.SyntaxError _ -> new ReplicationFactors(Collections.emptySortedMap());
-    };
+    Reading<ConfFile> file = ConfParser.parse(data.text("aerospike.conf").orElse(""));
+    return of(file.known().map(conf -> conf.blocks("namespace")).orElse(List.of()));
   }
 
   private static ReplicationFactors of(List<ConfBlock> namespaces) {
@@ -76,21 +72,16 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   }
 
   private static Reading<ReplicationFactors> of(Map<String, ObservedNamespace> namespaces) {
-    Reading<SortedMap<String, Integer>> factors = new Reading.Known<>(new TreeMap<>());
+    SortedMap<String, Integer> factors = new TreeMap<>();
     for (Map.Entry<String, ObservedNamespace> one : namespaces.entrySet()) {
-      factors =
-          factors.flatMap(
-              known ->
-                  one.getValue()
-                      .configuredReplicationFactor()
-                      .map(
-                          factor -> {
-                            SortedMap<String, Integer> more = new TreeMap<>(known);
-                            more.put(one.getKey(), factor);
-                            return more;
-                          }));
+      switch (one.getValue().configuredReplicationFactor()) {
+        case Reading.Known(Integer factor) -> factors.put(one.getKey(), factor);
+        case Reading.Unknown(String why) -> {
+          return new Reading.Unknown<>(why);
+        }
+      }
     }
-    return factors.map(ReplicationFactors::new);
+    return new Reading.Known<>(new ReplicationFactors(factors));
   }
 
   /**

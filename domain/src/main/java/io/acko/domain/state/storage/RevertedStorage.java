@@ -2,9 +2,9 @@ package io.acko.domain.state.storage;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
@@ -117,7 +117,7 @@ public record RevertedStorage(String namespace, String problem) {
             .object(observed.resource().names().configMap(rack.id()))
             .flatMap(map -> map.body().text("data", "aerospike.conf"))
             .orElse("");
-    return ConfParser.parse(text) instanceof ConfParseResult.Parsed(ConfFile conf)
+    return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
         ? conf.blocks("namespace").stream().filter(block -> block.label().equals(List.of(name)))
         : Stream.empty();
   }

@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.conffile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.acko.domain.failure.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,7 @@ class ConfRoundTripTest {
       ConfFile conf = new ConfFile(items(random, 0));
       assertThat(ConfParser.parse(conf.text()))
           .as("-Dconf.seed=%d, tree %d", SEED, i)
-          .isEqualTo(new ConfParseResult.Parsed(conf));
+          .isEqualTo(new Reading.Known<>(conf));
     }
   }
 
@@ -37,7 +38,7 @@ class ConfRoundTripTest {
           conf.text().replace("\t", "  \t").replace("\n", "   # a { comment }\r\n\r\n# x\n");
       assertThat(ConfParser.parse(noisy))
           .as("-Dconf.seed=%d, tree %d", SEED, i)
-          .isEqualTo(new ConfParseResult.Parsed(conf));
+          .isEqualTo(new Reading.Known<>(conf));
     }
   }
 
@@ -104,17 +105,17 @@ class ConfRoundTripTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(ConfParser.parse("name a b c d e\n"))
         .isEqualTo(
-            new ConfParseResult.Parsed(
+            new Reading.Known<>(
                 new ConfFile(List.of(new ConfSetting("name", List.of("a", "b", "c"))))));
   }
 
   @Test
   void reportsLineNumberOfFirstError() {
     assertThat(ConfParser.parse("# one\n\nservice {\n\tx 1\n"))
-        .isEqualTo(new ConfParseResult.SyntaxError(5, "parsing - final context missing '}'?"));
+        .isEqualTo(new Reading.Unknown<>("line 5: parsing - final context missing '}'?"));
     assertThat(ConfParser.parse("service {\n}\n}\n"))
-        .isEqualTo(new ConfParseResult.SyntaxError(3, "unknown config parameter name '}'"));
+        .isEqualTo(new Reading.Unknown<>("line 3: unknown config parameter name '}'"));
     assertThat(ConfParser.parse("service\n{\n}\n"))
-        .isEqualTo(new ConfParseResult.SyntaxError(2, "unknown config parameter name '{'"));
+        .isEqualTo(new Reading.Unknown<>("line 2: unknown config parameter name '{'"));
   }
 }

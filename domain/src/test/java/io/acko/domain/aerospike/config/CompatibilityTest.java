@@ -3,8 +3,8 @@ package io.acko.domain.aerospike.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
@@ -161,7 +161,7 @@ class CompatibilityTest {
   void acceptsIncompleteAndLegacySamples(String text) {
     ClusterSpec spec = spec(text);
     assertThat(ValidationFinding.errors(findings(spec))).isEmpty();
-    assertThat(ConfParser.parse(conf(spec))).isInstanceOf(ConfParseResult.Parsed.class);
+    assertThat(ConfParser.parse(conf(spec))).isInstanceOf(Reading.Known.class);
     assertThat(conf(spec)).contains("cluster-name demo", "mode mesh", "port 3000", "port 3001");
   }
 }

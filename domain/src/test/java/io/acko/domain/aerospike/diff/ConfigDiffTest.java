@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.TestConfig;
@@ -185,6 +184,6 @@ class ConfigDiffTest {
   }
 
   private static ConfFile read(String text) {
-    return ((ConfParseResult.Parsed) ConfParser.parse(text)).conf();
+    return ConfParser.parse(text).known().orElseThrow();
   }
 }

@@ -20,19 +20,19 @@ class CommandTextTest {
 
     return Stream.of(
         Arguments.of(
-            ClusterInfoCommands.clusterStable(3), "cluster-stable:size=3;ignore-migrations=false"),
-        Arguments.of(ClusterInfoCommands.namespace("test"), "namespace/test"),
-        Arguments.of(ClusterInfoCommands.RECLUSTER, "recluster:"),
-        Arguments.of(ConfigInfoCommands.getConfig(new Service()), "get-config:context=service"),
-        Arguments.of(ConfigInfoCommands.getConfig(new Network()), "get-config:context=network"),
+            InfoCommands.clusterStable(3), "cluster-stable:size=3;ignore-migrations=false"),
+        Arguments.of(InfoCommands.namespace("test"), "namespace/test"),
+        Arguments.of(InfoCommands.RECLUSTER, "recluster:"),
+        Arguments.of(InfoCommands.getConfig(new Service()), "get-config:context=service"),
+        Arguments.of(InfoCommands.getConfig(new Network()), "get-config:context=network"),
         Arguments.of(
-            ConfigInfoCommands.getConfig(new Namespace("test")),
+            InfoCommands.getConfig(new Namespace("test")),
             "get-config:context=namespace;namespace=test"),
         Arguments.of(
-            ConfigInfoCommands.change(new SetConfigCommand("set-config:context=service;a=1")),
+            InfoCommands.change(new SetConfigCommand("set-config:context=service;a=1")),
             "set-config:context=service;a=1"),
         Arguments.of(
-            PeerInfoCommands.tipClear(
+            InfoCommands.tipClear(
                 List.of(new HostAndPort("demo-0-1.demo", 3002), new HostAndPort("fd00::2", 3002))),
             "tip-clear:host-port-list=demo-0-1.demo:3002,[fd00::2]:3002"));
   }

@@ -22,17 +22,17 @@ final class CommandsByText {
   private static Optional<InfoCommand<?>> own(String text) {
     String name = text.split("[:/]", 2)[0];
     return switch (name) {
-      case "build" -> Optional.of(IdentityInfoCommands.BUILD);
+      case "build" -> Optional.of(InfoCommands.BUILD);
 
-      case "node" -> Optional.of(IdentityInfoCommands.NODE);
-      case "cluster-name" -> Optional.of(IdentityInfoCommands.CLUSTER_NAME);
-      case "namespaces" -> Optional.of(IdentityInfoCommands.NAMESPACES);
+      case "node" -> Optional.of(InfoCommands.NODE);
+      case "cluster-name" -> Optional.of(InfoCommands.CLUSTER_NAME);
+      case "namespaces" -> Optional.of(InfoCommands.NAMESPACES);
 
-      case "service-clear-std" -> Optional.of(PeerInfoCommands.SERVICE_CLEAR_STD);
-      case "services-alumni-reset" -> Optional.of(PeerInfoCommands.SERVICES_ALUMNI_RESET);
-      case "statistics" -> Optional.of(ClusterInfoCommands.STATISTICS);
-      case "partition-generation" -> Optional.of(ClusterInfoCommands.PARTITION_GENERATION);
-      case "recluster" -> Optional.of(ClusterInfoCommands.RECLUSTER);
+      case "service-clear-std" -> Optional.of(InfoCommands.SERVICE_CLEAR_STD);
+      case "services-alumni-reset" -> Optional.of(InfoCommands.SERVICES_ALUMNI_RESET);
+      case "statistics" -> Optional.of(InfoCommands.STATISTICS);
+      case "partition-generation" -> Optional.of(InfoCommands.PARTITION_GENERATION);
+      case "recluster" -> Optional.of(InfoCommands.RECLUSTER);
       case "cluster-stable",
           "namespace",
           "get-config",
@@ -47,12 +47,12 @@ final class CommandsByText {
 
   private static Optional<InfoCommand<?>> withParameters(String name, String text) {
     return switch (name) {
-      case "cluster-stable" -> Optional.of(ClusterInfoCommands.clusterStable(3));
-      case "namespace" -> Optional.of(ClusterInfoCommands.namespace("test"));
-      case "get-config" -> Optional.of(ConfigInfoCommands.getConfig(new Service()));
+      case "cluster-stable" -> Optional.of(InfoCommands.clusterStable(3));
+      case "namespace" -> Optional.of(InfoCommands.namespace("test"));
+      case "get-config" -> Optional.of(InfoCommands.getConfig(new Service()));
       case "set-config", "log-set", "set-log" ->
-          Optional.of(ConfigInfoCommands.change(new SetConfigCommand(text)));
-      case "tip-clear" -> Optional.of(PeerInfoCommands.tipClear(List.of()));
+          Optional.of(InfoCommands.change(new SetConfigCommand(text)));
+      case "tip-clear" -> Optional.of(InfoCommands.tipClear(List.of()));
 
       default -> throw new IllegalArgumentException(text);
     };

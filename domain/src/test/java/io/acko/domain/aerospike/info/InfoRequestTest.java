@@ -1,8 +1,8 @@
 package io.acko.domain.aerospike.info;
 
-import static io.acko.domain.aerospike.info.ClusterInfoCommands.PARTITION_GENERATION;
-import static io.acko.domain.aerospike.info.IdentityInfoCommands.BUILD;
-import static io.acko.domain.aerospike.info.IdentityInfoCommands.NODE;
+import static io.acko.domain.aerospike.info.InfoCommands.BUILD;
+import static io.acko.domain.aerospike.info.InfoCommands.NODE;
+import static io.acko.domain.aerospike.info.InfoCommands.PARTITION_GENERATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.aerospike.diff.SetConfigCommand;
@@ -43,7 +43,7 @@ class InfoRequestTest {
     assertThat(answers.to(PARTITION_GENERATION)).isEqualTo(new Value<>(7L));
     assertThat(answers.to(REBALANCE_GENERATION)).isEqualTo(new Value<>(8L));
     assertThat(answers.to(BUILD)).isEqualTo(new Value<>("8.1.2.0"));
-    assertThat(answers.to(ClusterInfoCommands.STATISTICS))
+    assertThat(answers.to(InfoCommands.STATISTICS))
         .isEqualTo(new Unparsable<>("", "was not requested"));
   }
 
@@ -106,7 +106,7 @@ class InfoRequestTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "a\nrecluster:", "a\r", "a\tb", "a\u0000"})
   void doesNotSendMalformedCommand(String text) {
-    InfoCommand<OkResponse> odd = ConfigInfoCommands.change(new SetConfigCommand(text));
+    InfoCommand<OkResponse> odd = InfoCommands.change(new SetConfigCommand(text));
     assertThat(InfoRequest.of(odd).body()).isEmpty();
     InfoRequest both = InfoRequest.of(odd, NODE);
     assertThat(both.body()).isEqualTo("node\n");

@@ -77,15 +77,15 @@ class RecordedResponsesTest {
         answers().map(row -> CommandsByText.of(row.command())).collect(Collectors.toSet());
     assertThat(read)
         .contains(
-            IdentityInfoCommands.BUILD,
-            IdentityInfoCommands.NODE,
-            IdentityInfoCommands.CLUSTER_NAME,
-            IdentityInfoCommands.NAMESPACES,
-            PeerInfoCommands.SERVICE_CLEAR_STD,
-            PeerInfoCommands.SERVICES_ALUMNI_RESET,
-            ClusterInfoCommands.STATISTICS,
-            ClusterInfoCommands.PARTITION_GENERATION,
-            ClusterInfoCommands.RECLUSTER);
+            InfoCommands.BUILD,
+            InfoCommands.NODE,
+            InfoCommands.CLUSTER_NAME,
+            InfoCommands.NAMESPACES,
+            InfoCommands.SERVICE_CLEAR_STD,
+            InfoCommands.SERVICES_ALUMNI_RESET,
+            InfoCommands.STATISTICS,
+            InfoCommands.PARTITION_GENERATION,
+            InfoCommands.RECLUSTER);
   }
 
   @Test

@@ -3,12 +3,12 @@ package io.acko.domain.aerospike.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.RawRow;
 import io.acko.domain.aerospike.parameter.Tables;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -181,7 +181,7 @@ class ConfigRenderingTest {
       ConfigValidationResult review = ConfigValidations.of(config);
       assertThat(ConfParser.parse(review.conf().text()))
           .as("-Dconfig.seed=%d, configuration %d: %s", SEED, i, config)
-          .isEqualTo(new ConfParseResult.Parsed(review.conf()));
+          .isEqualTo(new Reading.Known<>(review.conf()));
     }
   }
 }

@@ -2,10 +2,10 @@ package io.acko.domain.aerospike.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.conffile.ConfParseResult;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.RawRow;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
@@ -44,7 +44,7 @@ class EveryParameterValidationTest {
           .noneMatch(found -> isOfTheValue(found, placed, row));
       assertThat(review.conf().text()).contains("\t" + row.name() + " " + value + "\n");
       assertThat(ConfParser.parse(review.conf().text()))
-          .isEqualTo(new ConfParseResult.Parsed(review.conf()));
+          .isEqualTo(new Reading.Known<>(review.conf()));
     }
   }
 

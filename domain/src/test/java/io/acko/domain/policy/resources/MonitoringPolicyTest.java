@@ -26,6 +26,7 @@ import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -58,7 +59,14 @@ class MonitoringPolicyTest {
     TreeMap<ObjectRef, ObjectLookup> objects = new TreeMap<>();
     UnwatchedResourceQuery.of(cluster.observed()).objects().forEach(ref -> objects.put(ref, found));
     return cluster.withUnwatched(
-        new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
+        new UnwatchedResources(
+            objects,
+            new Reading.Unknown<>("not asked"),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            new TreeMap<>()));
   }
 
   private static ClusterSpec spec(String desired) {
@@ -148,7 +156,14 @@ class MonitoringPolicyTest {
           .ifPresent(there -> objects.put(ref, new ObjectLookup.Found(otherwise.apply(there))));
     }
     return cluster.withUnwatched(
-        new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
+        new UnwatchedResources(
+            objects,
+            new Reading.Unknown<>("not asked"),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            new TreeMap<>()));
   }
 
   @Test

@@ -79,7 +79,11 @@ class LostVolumeTest {
                 new UnwatchedResources(
                     new TreeMap<>(),
                     new Reading.Known<>(new TreeSet<>(Set.of("a", "b"))),
-                    new TreeMap<>(Map.of(VOLUME, new Reading.Unknown<>("forbidden")))));
+                    new TreeMap<>(Map.of(VOLUME, new Reading.Unknown<>("forbidden"))),
+                    Map.of(),
+                    new Reading.Unknown<>("not queried"),
+                    new TreeMap<>(),
+                    new TreeMap<>()));
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
   }
 

@@ -298,7 +298,9 @@ class AccessAddressPolicyTest {
             new Reading.Unknown<>(""),
             new TreeMap<>(),
             Map.of(),
-            new Reading.Known<>(nodes)));
+            new Reading.Known<>(nodes),
+            new TreeMap<>(),
+            new TreeMap<>()));
 
     JsonObject files = new AccessAddressResolver(cluster.observed()).startupFiles(0, List.of(POD));
 

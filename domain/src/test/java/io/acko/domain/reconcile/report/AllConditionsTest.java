@@ -218,7 +218,14 @@ class AllConditionsTest {
     return cluster
         .withSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(monitoring)))
         .withUnwatched(
-            new UnwatchedResources(objects, new Reading.Unknown<>("not asked"), new TreeMap<>()));
+            new UnwatchedResources(
+                objects,
+                new Reading.Unknown<>("not asked"),
+                new TreeMap<>(),
+                Map.of(),
+                new Reading.Unknown<>("not queried"),
+                new TreeMap<>(),
+                new TreeMap<>()));
   }
 
   @ParameterizedTest

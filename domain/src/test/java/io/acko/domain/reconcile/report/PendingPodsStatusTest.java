@@ -131,7 +131,9 @@ class PendingPodsStatusTest {
         new Reading.Unknown<>("not requested"),
         new TreeMap<>(),
         Map.of(object, List.of(events)),
-        new Reading.Unknown<>("not queried"));
+        new Reading.Unknown<>("not queried"),
+        new TreeMap<>(),
+        new TreeMap<>());
   }
 
   private static ObservedEvent event(String reason, String message, int version) {

@@ -3,9 +3,9 @@ package io.acko.adapters.aerospike.info;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
-import io.acko.domain.aerospike.info.ConfigInfoCommands;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoCommand;
+import io.acko.domain.aerospike.info.InfoCommands;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.OkResponse;
@@ -33,7 +33,7 @@ public final class InfoProtocolCommander implements AerospikeCommander {
   @Override
   public SortedMap<String, Reading<InfoFields>> getConfig(
       List<AerospikeEndpoint> nodes, GetConfigContext context, Duration timeout) {
-    InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
+    InfoCommand<InfoFields> command = InfoCommands.getConfig(context);
     SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
     ParallelInfoExecutor.query(
             nodes, timeout, server -> server.send(InfoRequest.of(command)).reading(command))

@@ -71,8 +71,7 @@ class InfoProtocolCommanderTest {
     servers.behave("A1", new ServerBehaviour.Garbage());
     assertThat(change(node)).isEqualTo(new Unknown("the response is not an info protocol frame"));
     servers.behave("A1", new ServerBehaviour.Failing("ERROR:25:enterprise only"));
-    assertThat(change(node))
-        .isEqualTo(new Rejected(InfoErrorCode.ENTERPRISE_ONLY, "enterprise only"));
+    assertThat(change(node)).isEqualTo(new Rejected(new InfoErrorCode(25), "enterprise only"));
     servers.behave("A1", new ServerBehaviour.Failing("perhaps"));
     assertThat(change(node)).isInstanceOf(Unknown.class);
     servers.behave("A1", new ServerBehaviour.Failing(""));

@@ -3,13 +3,12 @@ package io.acko.adapters.crd.mapping;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.json.Timestamps;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -111,20 +110,12 @@ final class LenientReader {
       case "long", "java.lang.Long" -> integer(text);
       case "int", "java.lang.Integer" ->
           integer(text).map(count -> Math.clamp(count, 0, Integer.MAX_VALUE));
-      case "java.time.Instant" -> time(text);
+      case "java.time.Instant" -> Timestamps.parse(text);
       default -> throw new IllegalArgumentException("unsupported status field type: " + type);
     };
   }
 
   private static Optional<Long> integer(String text) {
     return INTEGER.matcher(text).matches() ? Optional.of(Long.valueOf(text)) : Optional.empty();
-  }
-
-  private static Optional<Instant> time(String text) {
-    try {
-      return Optional.of(OffsetDateTime.parse(text).toInstant());
-    } catch (DateTimeException _) {
-      return Optional.empty();
-    }
   }
 }

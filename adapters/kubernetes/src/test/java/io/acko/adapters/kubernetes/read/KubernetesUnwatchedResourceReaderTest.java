@@ -68,7 +68,13 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
             reader()
                 .read(
                     cluster.key(),
-                    new UnwatchedResourceQuery(new TreeSet<>(List.of(ref)), false, new TreeSet<>()))
+                    new UnwatchedResourceQuery(
+                        new TreeSet<>(List.of(ref)),
+                        false,
+                        new TreeSet<>(),
+                        List.of(),
+                        false,
+                        new TreeSet<>()))
                 .of(ref))
         .isEqualTo(new ObjectLookup.KindUnknown());
   }

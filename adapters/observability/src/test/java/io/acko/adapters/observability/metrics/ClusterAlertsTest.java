@@ -204,6 +204,10 @@ class ClusterAlertsTest {
                 new UnwatchedResources(
                     new TreeMap<>(Map.of(ref, new ObjectLookup.Absent())),
                     new Reading.Unknown<>("not read"),
+                    new TreeMap<>(),
+                    Map.of(),
+                    new Reading.Unknown<>("not queried"),
+                    new TreeMap<>(),
                     new TreeMap<>()));
     world.reconcile();
     return world.observed().object(ref).orElseThrow().body().map("spec");

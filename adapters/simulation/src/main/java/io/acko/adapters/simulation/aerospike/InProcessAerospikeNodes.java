@@ -4,9 +4,9 @@ import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
-import io.acko.domain.aerospike.info.ConfigInfoCommands;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoCommand;
+import io.acko.domain.aerospike.info.InfoCommands;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.OkResponse;
@@ -56,7 +56,7 @@ public final class InProcessAerospikeNodes implements AerospikeInfoReader, Aeros
   @Override
   public SortedMap<String, Reading<InfoFields>> getConfig(
       List<AerospikeEndpoint> nodes, GetConfigContext context, Duration within) {
-    InfoCommand<InfoFields> command = ConfigInfoCommands.getConfig(context);
+    InfoCommand<InfoFields> command = InfoCommands.getConfig(context);
     SortedMap<String, Reading<InfoFields>> settings = new TreeMap<>();
     each(nodes, within, server -> InfoRequest.of(command).runAgainst(server).reading(command))
         .forEach((pod, reading) -> settings.put(pod, reading.flatMap(read -> read)));

@@ -58,10 +58,20 @@ record AdmissionResults(AdmissionResult admission, AdmissionResult before) {
     return new AdmissionResults(
         SpecValidator.validate(
             new AdmissionRequest(
-                AdmissionOperation.UPDATE, kind, Optional.of(first), then, templates)),
+                AdmissionOperation.UPDATE,
+                kind,
+                Optional.of(first),
+                then,
+                templates,
+                Optional.empty())),
         SpecValidator.validate(
             new AdmissionRequest(
-                AdmissionOperation.CREATE, kind, Optional.empty(), first, templates)));
+                AdmissionOperation.CREATE,
+                kind,
+                Optional.empty(),
+                first,
+                templates,
+                Optional.empty())));
   }
 
   private static JsonObject complete(CustomResourceDefinitions kind, JsonObject object) {

@@ -1,14 +1,42 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Info commands for the state of the cluster and its namespaces. */
-public final class ClusterInfoCommands {
+/** The info commands that the operator sends, each with the parser of its response. */
+public final class InfoCommands {
+
+  /** The access addresses that the server advertises to clients. */
+  public static final InfoCommand<List<HostAndPort>> SERVICE_CLEAR_STD =
+      new InfoCommand<>("service-clear-std", HostAndPort::readAll);
+
+  /** Clears the list of former cluster members. */
+  public static final InfoCommand<OkResponse> SERVICES_ALUMNI_RESET =
+      new InfoCommand<>("services-alumni-reset", InfoValueParser::ok);
+
+  public static final InfoCommand<String> BUILD =
+      new InfoCommand<>("build", InfoValueParser::version);
+
+  /** The node id, in uppercase hex without leading zeros. */
+  public static final InfoCommand<String> NODE = new InfoCommand<>("node", InfoValueParser::hex);
+
+  public static final InfoCommand<String> CLUSTER_NAME =
+      new InfoCommand<>("cluster-name", InfoValueParser::nonBlank);
+
+  /** The namespace names, in configuration order. */
+  public static final InfoCommand<List<String>> NAMESPACES =
+      new InfoCommand<>(
+          "namespaces",
+          text ->
+              InfoValueParser.nonBlank(text).flatMap(names -> InfoValueParser.list(names, ';')));
+
   /** The statistics of the Aerospike node. */
   public static final InfoCommand<InfoFields> STATISTICS =
       new InfoCommand<>("statistics", text -> InfoFields.read(text, ';'));
@@ -26,7 +54,7 @@ public final class ClusterInfoCommands {
 
   private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
 
-  private ClusterInfoCommands() {}
+  private InfoCommands() {}
 
   /** Returns the command for the statistics and the configuration of a namespace. */
   public static InfoCommand<InfoFields> namespace(String name) {
@@ -48,7 +76,7 @@ public final class ClusterInfoCommands {
                 Stream.of(text.split(";", -1))
                     .filter(set -> !set.isEmpty())
                     .flatMap(set -> InfoFields.read(set, ':').known().stream())
-                    .filter(ClusterInfoCommands::isFull)
+                    .filter(InfoCommands::isFull)
                     .flatMap(set -> set.text("set").known().stream())
                     .toList()));
   }
@@ -67,6 +95,44 @@ public final class ClusterInfoCommands {
   public static InfoCommand<String> clusterStable(int size) {
     return new InfoCommand<>(
         "cluster-stable:size=" + size + ";ignore-migrations=false", InfoValueParser::hex);
+  }
+
+  /**
+   * Returns the command that removes heartbeat seeds. A removed Aerospike node can still rejoin
+   * through its own seeds. If one address is not a seed, the command fails but still removes the
+   * others.
+   */
+  public static InfoCommand<OkResponse> tipClear(List<HostAndPort> seeds) {
+    return new InfoCommand<>(
+        "tip-clear:host-port-list="
+            + seeds.stream().map(HostAndPort::text).collect(Collectors.joining(",")),
+        InfoValueParser::ok);
+  }
+
+  /** Returns the command that reads a context. Log levels are returned in lowercase. */
+  public static InfoCommand<InfoFields> getConfig(GetConfigContext context) {
+    return switch (context) {
+      case GetConfigContext.Service _ -> getConfig("service");
+      case GetConfigContext.Network _ -> getConfig("network");
+      case GetConfigContext.Namespace(String name) -> getConfig("namespace;namespace=" + name);
+      // get-config has no context for logging. The response is misc:INFO;alloc:INFO;...
+      case GetConfigContext.LogSink(int id) ->
+          new InfoCommand<>(
+              "log/" + id,
+              text -> InfoFields.read(text.replace(':', '=').toLowerCase(Locale.ROOT), ';'));
+    };
+  }
+
+  private static InfoCommand<InfoFields> getConfig(String context) {
+    return new InfoCommand<>("get-config:context=" + context, text -> InfoFields.read(text, ';'));
+  }
+
+  /**
+   * Returns the command that changes one parameter or log level. The server also responds {@code
+   * ok} to some invalid values, so the caller must read the value back.
+   */
+  public static InfoCommand<OkResponse> change(SetConfigCommand command) {
+    return new InfoCommand<>(command.text(), InfoValueParser::ok);
   }
 
   /**
