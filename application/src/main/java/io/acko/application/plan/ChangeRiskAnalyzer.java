@@ -64,21 +64,19 @@ public final class ChangeRiskAnalyzer {
   }
 
   private void staleCopyWins(String namespace) {
-    found.add(
-        new ChangeRisk(
-            ChangeRisk.Type.DATA_LOSS,
-            "namespace " + namespace,
-            ConflictResolution.RISK
-                + "; "
-                + ConflictResolution.REMEDY
-                + ". With spec.enableDynamicConfigUpdate, that needs no restart"));
+    addDataLoss(
+        "namespace " + namespace,
+        ConflictResolution.RISK
+            + "; "
+            + ConflictResolution.REMEDY
+            + ". With spec.enableDynamicConfigUpdate, that needs no restart");
   }
 
   private void changes(List<ParameterChange> changes) {
     for (ParameterChange change : changes) {
       if (change.impact() == ChangeImpact.NEW_VOLUME_OR_WIPE
           || change.impact() == ChangeImpact.FORBIDDEN) {
-        found.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, change.path(), change.reason()));
+        addDataLoss(change.path(), change.reason());
       }
     }
   }
@@ -96,19 +94,15 @@ public final class ChangeRiskAnalyzer {
           .filter(metadata -> !metadata.location().isOnPvc())
           .forEach(
               metadata ->
-                  found.add(
-                      new ChangeRisk(
-                          ChangeRisk.Type.DATA_LOSS,
-                          metadata.directory(),
-                          "is not stored on a PVC: index definitions and UDFs are lost when the cluster hibernates")));
+                  addDataLoss(
+                      metadata.directory(),
+                      "is not stored on a PVC: index definitions and UDFs are lost when the cluster hibernates"));
       NonPersistentNamespaces.causes(before, names)
           .forEach(
               (name, cause) ->
-                  found.add(
-                      new ChangeRisk(
-                          ChangeRisk.Type.DATA_LOSS,
-                          "namespace " + name,
-                          cause + ": all its data is lost when the cluster hibernates")));
+                  addDataLoss(
+                      "namespace " + name,
+                      cause + ": all its data is lost when the cluster hibernates"));
     }
   }
 
@@ -163,7 +157,7 @@ public final class ChangeRiskAnalyzer {
   }
 
   private void addDataRisk(NamespaceDurability data, String what) {
-    found.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, "namespace " + data.namespace(), what));
+    addDataLoss("namespace " + data.namespace(), what);
   }
 
   /** Returns the distinct namespace storage settings of all racks. */
@@ -177,5 +171,9 @@ public final class ChangeRiskAnalyzer {
 
   private static List<String> select(List<PodImpact> pods, PodImpact.Action action) {
     return pods.stream().filter(pod -> pod.action() == action).map(PodImpact::pod).toList();
+  }
+
+  private void addDataLoss(String where, String what) {
+    found.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, where, what));
   }
 }

@@ -2,8 +2,6 @@ package io.acko.application.plan;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.parameter.ConfigParameter;
-import io.acko.domain.aerospike.parameter.ParameterDefault;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.spec.ClusterSpec;
@@ -11,7 +9,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * How an Aerospike namespace stores its data, according to the configuration and the volumes.
@@ -42,7 +39,10 @@ record NamespaceDurability(String namespace, int replicas, boolean persistent) {
         block
             .values(FACTOR)
             .map(List::getFirst)
-            .or(() -> defaultFactor(spec))
+            .or(
+                () ->
+                    ParameterTable.of(ServerVersion.ofImage(spec.image()))
+                        .defaultOf(NAMESPACE, FACTOR))
             .map(NamespaceDurability::number)
             .orElse(1);
     return new NamespaceDurability(
@@ -50,13 +50,6 @@ record NamespaceDurability(String namespace, int replicas, boolean persistent) {
         Math.min(factor, Math.max(1, spec.size())),
         storage.stream()
             .anyMatch(one -> one.name().equals(name) && one.lossOnPlannedRestart().isEmpty()));
-  }
-
-  private static Optional<String> defaultFactor(ClusterSpec spec) {
-    return ParameterTable.of(ServerVersion.ofImage(spec.image()))
-        .parameter(NAMESPACE, FACTOR)
-        .map(ConfigParameter::defaultValue)
-        .flatMap(ParameterDefault::literal);
   }
 
   private static int number(String text) {

@@ -9,8 +9,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import java.util.Optional;
 
 /**
@@ -57,21 +55,15 @@ public final class EditCluster {
   private Optional<EditResult> applyIntent(
       ClusterKey key, JsonObject stored, SpecEdit.Intent intent) {
     return switch (intent) {
-      case SpecEdit.Keep(String why) -> Optional.of(new EditResult.Unchanged(why));
-      case SpecEdit.Reject(String why, String fix) ->
-          Optional.of(new EditResult.Rejected(why, fix));
+      case EditResult.Unchanged unchanged -> Optional.of(unchanged);
+      case EditResult.Rejected rejected -> Optional.of(rejected);
       case SpecEdit.Change(JsonObject spec, String message) -> write(key, stored, spec, message);
     };
   }
 
   private Optional<EditResult> write(
       ClusterKey key, JsonObject stored, JsonObject spec, String message) {
-    WritePrecondition seen =
-        new WritePrecondition(
-            new Uid(stored.text("metadata", "uid").orElse("")),
-            new ResourceVersion(stored.text("metadata", "resourceVersion").orElse("")));
-
-    return switch (editor.edit(key, seen, spec)) {
+    return switch (editor.edit(key, WritePrecondition.of(stored), spec)) {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> Optional.of(new EditResult.Done(message));
       case StepOutcome.Conflict _, StepOutcome.Deferred _ -> Optional.empty();
       case StepOutcome.Failed(Failure failure) ->

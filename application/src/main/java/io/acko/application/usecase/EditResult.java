@@ -7,12 +7,12 @@ public sealed interface EditResult {
   record Done(String message) implements EditResult {}
 
   /** The spec was already in the requested state. */
-  record Unchanged(String why) implements EditResult {}
+  record Unchanged(String why) implements EditResult, SpecEdit.Intent {}
 
   /**
    * The edit was rejected or failed.
    *
    * @param fix what the user can do about it
    */
-  record Rejected(String why, String fix) implements EditResult {}
+  record Rejected(String why, String fix) implements EditResult, SpecEdit.Intent {}
 }

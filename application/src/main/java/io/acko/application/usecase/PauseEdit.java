@@ -11,7 +11,7 @@ public record PauseEdit() implements SpecEdit {
   @Override
   public Intent on(JsonObject stored) {
     return isPaused(stored)
-        ? new Keep("is already paused (spec.paused is true)")
+        ? new EditResult.Unchanged("is already paused (spec.paused is true)")
         : new Change(
             stored.map("spec").with(PAUSED, JsonValue.of(true)),
             "is paused: the operator makes no changes to it, and its pods keep running");

@@ -7,7 +7,6 @@ import io.acko.application.plan.ConfigChangeImpact;
 import io.acko.application.plan.DeletedRecordRisks;
 import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.PodImpactAnalyzer;
-import io.acko.application.plan.PreviewResult;
 import io.acko.application.plan.ProjectedClusterState;
 import io.acko.application.plan.RenderedManifests;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -17,6 +16,7 @@ import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -63,22 +63,22 @@ public final class PlanCluster {
   }
 
   /** Returns what would happen if this spec replaced the stored one. */
-  public PreviewResult plan(ClusterKey key, ClusterSpec desiredSpec) {
+  public Reading<ChangePreview> plan(ClusterKey key, ClusterSpec desiredSpec) {
     return plan(key, desiredSpec, /* simulated= */ false);
   }
 
   /** Previews a change on a simulated cluster, whose statistics do not apply to the real one. */
-  public PreviewResult planSimulated(ClusterKey key, ClusterSpec desiredSpec) {
+  public Reading<ChangePreview> planSimulated(ClusterKey key, ClusterSpec desiredSpec) {
     return plan(key, desiredSpec, /* simulated= */ true);
   }
 
-  private PreviewResult plan(ClusterKey key, ClusterSpec desiredSpec, boolean simulated) {
+  private Reading<ChangePreview> plan(ClusterKey key, ClusterSpec desiredSpec, boolean simulated) {
     return switch (clusters.observe(key)) {
-      case ReadResult.Unknown(String why) -> new PreviewResult.Unavailable(why);
+      case ReadResult.Unknown(String why) -> new Reading.Unknown<>(why);
       case ReadResult.NotFound<ObservedCluster> _ ->
-          new PreviewResult.Available(creation(key, desiredSpec));
+          new Reading.Known<>(creation(key, desiredSpec));
       case ReadResult.Found(ObservedCluster observed) ->
-          new PreviewResult.Available(change(observed, desiredSpec, simulated));
+          new Reading.Known<>(change(observed, desiredSpec, simulated));
     };
   }
 

@@ -39,13 +39,13 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
     Set<String> unknownPods = new TreeSet<>(pods);
     unknownPods.removeAll(stored.map("status").map("pods").entries().keySet());
     if (!unknownPods.isEmpty()) {
-      return new Reject(
+      return new EditResult.Rejected(
           "has no pod " + String.join(", ", unknownPods) + " in its status",
           "specify one of " + names(stored) + ", or omit the names to restart all pods");
     }
     List<String> kept = withoutSpareNode(stored);
     if (!kept.isEmpty()) {
-      return new Reject(
+      return new EditResult.Rejected(
           "has no more pods than namespace "
               + String.join(", ", kept)
               + " has replicas, so the pods would keep their storage",
@@ -83,7 +83,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
   private static Intent running(OnDemandOperation operation, JsonObject stored) {
     JsonObject progress = stored.map("status").map("operationStatus");
     boolean started = progress.text("id").equals(Optional.of(operation.id()));
-    return new Reject(
+    return new EditResult.Rejected(
         "has an operation in progress: "
             + operation.kind().text()
             + " "

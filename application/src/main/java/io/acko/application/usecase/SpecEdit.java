@@ -9,7 +9,7 @@ public sealed interface SpecEdit permits PauseEdit, UnpauseEdit, RestartEdit {
   Intent on(JsonObject stored);
 
   /** What to do with the stored resource. */
-  sealed interface Intent {}
+  sealed interface Intent permits Change, EditResult.Unchanged, EditResult.Rejected {}
 
   /**
    * Replace the spec.
@@ -17,14 +17,4 @@ public sealed interface SpecEdit permits PauseEdit, UnpauseEdit, RestartEdit {
    * @param message a message for the user that describes what happens next
    */
   record Change(JsonObject spec, String message) implements Intent {}
-
-  /** The spec is already in the requested state. */
-  record Keep(String why) implements Intent {}
-
-  /**
-   * The edit is not possible now.
-   *
-   * @param fix what the user can do instead
-   */
-  record Reject(String why, String fix) implements Intent {}
 }

@@ -10,6 +10,6 @@ public record UnpauseEdit() implements SpecEdit {
     return PauseEdit.isPaused(stored)
         ? new Change(
             stored.map("spec").without("paused"), "is resumed: the operator reconciles it again")
-        : new Keep("is not paused");
+        : new EditResult.Unchanged("is not paused");
   }
 }

@@ -7,7 +7,6 @@ import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.PodImpact.Action;
-import io.acko.application.plan.PreviewResult;
 import io.acko.application.plan.RenderedManifests;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
@@ -19,6 +18,7 @@ import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -356,7 +356,7 @@ class PlanClusterTest {
                     new FakeCommander(),
                     () -> NOON)
                 .plan(Clusters.KEY, Clusters.spec(3)))
-        .isEqualTo(new PreviewResult.Unavailable("403"));
+        .isEqualTo(new Reading.Unknown<>("403"));
   }
 
   private static ChangePreview preview(ObservedCluster running, ClusterSpec desired) {
@@ -364,11 +364,11 @@ class PlanClusterTest {
   }
 
   private static ChangePreview preview(ClusterObserver observer, ClusterSpec desired) {
-    PreviewResult outlook =
+    Reading<ChangePreview> outlook =
         new PlanCluster(
                 RECONCILIATION, observer, NO_TEMPLATES, MUTE, new FakeCommander(), () -> NOON)
             .plan(Clusters.KEY, desired);
-    return ((PreviewResult.Available) outlook).preview();
+    return outlook.known().orElseThrow();
   }
 
   private static ObservedCluster running(int size, int ready) {

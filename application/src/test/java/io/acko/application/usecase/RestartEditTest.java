@@ -26,7 +26,7 @@ class RestartEditTest {
  """
                 .formatted(size));
 
-    assertThat(new RestartEdit("new", List.of(), true).on(stored) instanceof SpecEdit.Reject)
+    assertThat(new RestartEdit("new", List.of(), true).on(stored) instanceof EditResult.Rejected)
         .isEqualTo(refused);
   }
 
@@ -64,7 +64,7 @@ class RestartEditTest {
     } else {
       assertThat(intent)
           .isInstanceOfSatisfying(
-              SpecEdit.Reject.class, no -> assertThat(no.why()).contains("PodRestart old"));
+              EditResult.Rejected.class, no -> assertThat(no.why()).contains("PodRestart old"));
     }
   }
 
@@ -74,7 +74,7 @@ class RestartEditTest {
             new RestartEdit("new", List.of("demo-0-1", "demo-0-7"), false)
                 .on(stored(JsonObject.EMPTY, "")))
         .isInstanceOfSatisfying(
-            SpecEdit.Reject.class,
+            EditResult.Rejected.class,
             no -> {
               assertThat(no.why()).contains("demo-0-7").doesNotContain("demo-0-1");
               assertThat(no.fix()).contains("demo-0-0").contains("demo-0-1");

@@ -5,9 +5,10 @@ import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.application.plan.PreviewResult;
+import io.acko.application.plan.ChangePreview;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
@@ -50,9 +51,9 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   }
 
   @Override
-  public PreviewResult plan(ClusterSpec desired) {
+  public Reading<ChangePreview> plan(ClusterSpec desired) {
     if (problem.isPresent()) {
-      return new PreviewResult.Unavailable(problem.get());
+      return new Reading.Unknown<>(problem.get());
     }
     OperatorProcess ports = simulation.readOnlyPorts();
     return new PlanCluster(

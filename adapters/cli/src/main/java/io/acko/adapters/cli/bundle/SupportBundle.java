@@ -8,8 +8,7 @@ import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.text.Redaction;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
-import io.acko.application.plan.PreviewResult;
-import io.acko.domain.json.JsonArray;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
@@ -34,7 +33,11 @@ import java.util.zip.ZipOutputStream;
  * @param preview what the next reconcile would do
  */
 public record SupportBundle(
-    String version, ClusterKey key, Instant at, ClusterReport report, PreviewResult preview) {
+    String version,
+    ClusterKey key,
+    Instant at,
+    ClusterReport report,
+    Reading<ChangePreview> preview) {
   private static final int WIDTH = 100;
 
   /** Writes a zip archive. Equal bundles produce identical bytes. */
@@ -58,12 +61,12 @@ public record SupportBundle(
     files.put(
         "status.txt", page(out -> new StatusPrinter(report, at, /* wide= */ true).print(out)));
     files.put("status.json", json(StatusDocument.of(report)));
-    files.put("backups.json", json(document(report.backups().known().map(JsonArray::of))));
+    files.put("backups.json", dump(report.backups().known()));
     files.put("breaker.json", json(report.object().map("status").map("circuitBreaker")));
     switch (preview) {
-      case PreviewResult.Unavailable(String why) ->
+      case Reading.Unknown(String why) ->
           files.put("plan.txt", "cannot read the cluster: " + why + "\n");
-      case PreviewResult.Available(ChangePreview change) -> addPreview(change, files);
+      case Reading.Known(ChangePreview change) -> addPreview(change, files);
     }
     // JSON is already redacted value by value. Redacting it as text would remove quotes.
     files.replaceAll((name, text) -> name.endsWith(".json") ? text : Redaction.of(text));
@@ -73,22 +76,15 @@ public record SupportBundle(
   private void addPreview(ChangePreview preview, Map<String, String> files) {
     files.put("plan.txt", page(out -> PlanPrinter.live(preview, at).print(out)));
     Optional<ObservedCluster> seen = preview.observed();
-    files.put("pods.json", json(document(seen.map(view -> ObservationDump.document(view.pods())))));
-    files.put(
-        "servers.json",
-        json(document(seen.map(view -> ObservationDump.document(view.aerospike().nodes())))));
+    files.put("pods.json", dump(seen.map(ObservedCluster::pods)));
+    files.put("servers.json", dump(seen.map(view -> view.aerospike().nodes())));
     files.put(
         "objects.json",
-        json(
-            document(
-                seen.map(
-                    view ->
-                        JsonArray.ofTexts(
-                            view.objects().keySet().stream().map(String::valueOf).toList())))));
+        dump(seen.map(view -> view.objects().keySet().stream().map(String::valueOf).toList())));
   }
 
-  private static JsonValue document(Optional<? extends JsonValue> found) {
-    return found.<JsonValue>map(value -> value).orElseGet(() -> JsonValue.of("not observed"));
+  private static String dump(Optional<?> found) {
+    return json(found.map(ObservationDump::document).orElse(JsonValue.of("not observed")));
   }
 
   private static String json(JsonValue value) {

@@ -8,9 +8,9 @@ import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +39,17 @@ public record CliServices(
     implements AutoCloseable {
   /** Reads what belongs to a stored cluster. */
   ClusterReport report(ClusterKey key, JsonObject object) {
-    Uid uid = new Uid(object.text("metadata", "uid").orElse(""));
     Reading<Map<String, String>> nodes = reader.podNodes(key);
     Map<String, String> zones = new TreeMap<>();
     for (String node : Set.copyOf(nodes.known().orElse(Map.of()).values())) {
       reader.zone(node).ifPresent(zone -> zones.put(node, zone));
     }
-    return new ClusterReport(object, reader.events(key, uid), backupResources(key), nodes, zones);
+    return new ClusterReport(
+        object,
+        reader.events(key, ObservedObject.uidOf(object)),
+        backupResources(key),
+        nodes,
+        zones);
   }
 
   /** Returns all backups, restores and schedules of a cluster. */

@@ -1,11 +1,8 @@
 package io.acko.adapters.cli.command;
 
-import io.acko.adapters.cli.install.AlertsCommand;
-import io.acko.adapters.cli.install.CrdsCommand;
-import io.acko.adapters.cli.install.DashboardCommand;
+import io.acko.adapters.cli.install.InstallCommands;
 import io.acko.adapters.cli.install.Installer;
-import io.acko.adapters.cli.install.RbacCommand;
-import io.acko.adapters.cli.install.WebhookCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -23,27 +20,23 @@ public record Commands(List<Callable<Integer>> all) {
    */
   public static Commands create(
       CliEnvironment env, Installer installer, Optional<Callable<Integer>> simulate) {
-    return new Commands(
-        List.of(
-            new StatusCommand(env),
-            new ExplainCommand(env),
-            new ValidateCommand(env),
-            new PlanCommand(env),
-            new RenderCommand(env),
-            new RestartCommand(env),
-            new PauseCommand(env),
-            new ResumeCommand(env),
-            new ForceReconcileCommand(env),
-            new BackupCommand(env),
-            new RestoreCommand(env),
-            new SupportBundleCommand(env),
-            simulate.orElseGet(MissingSimulatorCommand::new),
-            new CrdsCommand(),
-            new RbacCommand(installer),
-            new WebhookCommand(installer),
-            new AlertsCommand(installer),
-            new DashboardCommand(installer),
-            new CompletionCommand(),
-            new CompleteCommand()));
+    List<Callable<Integer>> all = new ArrayList<>();
+    all.add(new StatusCommand(env));
+    all.add(new ExplainCommand(env));
+    all.add(new ValidateCommand(env));
+    all.add(new PlanCommand(env));
+    all.add(new RenderCommand(env));
+    all.add(new RestartCommand(env));
+    all.add(new PauseCommand(env));
+    all.add(new ResumeCommand(env));
+    all.add(new ForceReconcileCommand(env));
+    all.add(new BackupCommand(env));
+    all.add(new RestoreCommand(env));
+    all.add(new SupportBundleCommand(env));
+    all.add(simulate.orElseGet(MissingSimulatorCommand::new));
+    all.addAll(new InstallCommands(installer).all());
+    all.add(new CompletionCommand());
+    all.add(new CompleteCommand());
+    return new Commands(List.copyOf(all));
   }
 }

@@ -2,13 +2,9 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.explain.Explanation;
 import io.acko.adapters.ui.file.UsageException;
-import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Describes a field, an Aerospike parameter, a validation rule, a condition or a reason. */
 @Command(
@@ -16,12 +12,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Describe a field, parameter, annotation, validation rule, condition or reason.",
       "Examples: spec.rackConfig.racks.id, namespaces.default-ttl, proto-fd-max, AerospikeRestore.source."
-    },
-    mixinStandardHelpOptions = true)
-public final class ExplainCommand implements Callable<Integer> {
-  private final CliEnvironment env;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+    })
+public final class ExplainCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "TERM",
@@ -30,15 +22,13 @@ public final class ExplainCommand implements Callable<Integer> {
   private String field = "";
 
   public ExplainCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
   public Integer call() {
     Explanation explanation = new Explanation(field);
-    TextWriter writer = new TextWriter(spec.commandLine().getOut(), env.columns());
-    if (explanation.print(writer)) {
-      writer.flush();
+    if (explanation.print(writer())) {
       return 0;
     }
     List<String> similar = explanation.similar();

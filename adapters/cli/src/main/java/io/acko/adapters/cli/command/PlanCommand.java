@@ -7,24 +7,25 @@ import io.acko.adapters.cli.output.SimulatedChangePrinter;
 import io.acko.adapters.cli.output.ValidationPrinter;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.InputFiles;
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
-import io.acko.application.plan.PreviewResult;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Previews a spec change without applying it. */
 @Command(
@@ -35,17 +36,14 @@ import picocli.CommandLine.Spec;
           + "kubeconfig, it uses a simulated cluster whose current spec is --from (or the"
           + " first of two specs in -f)."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:success",
       "1:the spec would be rejected, or the cluster cannot be read",
       "2:invalid file or option"
     })
-public final class PlanCommand implements Callable<Integer> {
-  private final CliEnvironment env;
+public final class PlanCommand extends CliCommand {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
@@ -64,7 +62,7 @@ public final class PlanCommand implements Callable<Integer> {
   private boolean noSimulation;
 
   public PlanCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
@@ -122,22 +120,16 @@ public final class PlanCommand implements Callable<Integer> {
     }
     String namespace = connection.namespaceOr("default");
     List<InputCluster> given = InputCluster.all(files.read(env), namespace, files.text());
-    PlannedSpecs versions =
-        from.map(
-                name ->
-                    PlannedSpecs.from(
-                        InputCluster.all(
-                            InputFiles.read(List.of(name), env.input()), namespace, name),
-                        given))
-            .orElseGet(() -> PlannedSpecs.consecutive(given));
+    List<Change> changes =
+        from.isPresent() ? paired(read(from.get(), namespace), given) : consecutive(given);
     boolean all = true;
-    for (PlannedSpecs.Change version : versions.all()) {
+    for (Change version : changes) {
       all &= simulated(env.simulator().get(), version, how);
     }
     return all ? 0 : 1;
   }
 
-  private boolean simulated(PlanSimulator simulator, PlannedSpecs.Change version, String how) {
+  private boolean simulated(PlanSimulator simulator, Change version, String how) {
     Optional<JsonObject> before = version.before().map(old -> old.withDefaults(Optional.empty()));
     ClusterSpec desired = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
@@ -160,17 +152,15 @@ public final class PlanCommand implements Callable<Integer> {
   }
 
   private boolean printPlan(
-      PreviewResult result,
+      Reading<ChangePreview> result,
       Function<ChangePreview, PlanPrinter> printer,
       ClusterKey key,
       Supplier<Optional<SimulatedCluster>> simulation,
       Function<SimulatedCluster, SimulatedChange> rollout) {
     return switch (result) {
-      case PreviewResult.Unavailable(String why) -> unreadable(key, why);
-      case PreviewResult.Available(ChangePreview preview) -> {
-        TextWriter writer = writer();
-        printer.apply(preview).print(writer);
-        writer.flush();
+      case Reading.Unknown(String why) -> unreadable(key, why);
+      case Reading.Known(ChangePreview preview) -> {
+        printer.apply(preview).print(writer());
         if (!noSimulation) {
           simulation
               .get()
@@ -201,7 +191,6 @@ public final class PlanCommand implements Callable<Integer> {
     TextWriter writer = writer();
     writer.blank();
     writer.text("", "simulation skipped: " + reason);
-    writer.flush();
   }
 
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
@@ -214,16 +203,48 @@ public final class PlanCommand implements Callable<Integer> {
       }
       new ValidationPrinter(List.of(validated), List.of()).print(writer);
       writer.blank();
-      writer.flush();
     }
     return !rejected;
   }
 
-  private TextWriter writer() {
-    return new TextWriter(spec.commandLine().getOut(), env.columns());
+  private List<InputCluster> read(String file, String namespace) {
+    return InputCluster.all(InputFiles.read(List.of(file), env.input()), namespace, file);
   }
 
-  private TextWriter errors() {
-    return new TextWriter(spec.commandLine().getErr(), env.columns());
+  /** One spec change. {@code before} is empty for a new cluster. */
+  private record Change(Optional<InputCluster> before, InputCluster after) {}
+
+  /** Pairs old and new clusters by namespace and name. */
+  private static List<Change> paired(List<InputCluster> olds, List<InputCluster> news) {
+    List<ClusterKey> known = olds.stream().map(InputCluster::key).toList();
+    if (news.stream().noneMatch(after -> known.contains(after.key()))) {
+      throw new UsageException(
+          "--from contains none of the clusters in -f, only "
+              + known
+              + "; use the same name and namespace in both, or omit --from to plan a new cluster");
+    }
+    List<Change> changes = new ArrayList<>();
+    for (InputCluster after : news) {
+      changes.add(
+          new Change(
+              olds.stream().filter(old -> old.key().equals(after.key())).findFirst(), after));
+    }
+    return changes;
+  }
+
+  /** Pairs consecutive occurrences of the same cluster. */
+  private static List<Change> consecutive(List<InputCluster> given) {
+    Map<Object, List<InputCluster>> byKey = new LinkedHashMap<>();
+    given.forEach(one -> byKey.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one));
+    List<Change> versions = new ArrayList<>();
+    for (List<InputCluster> same : byKey.values()) {
+      if (same.size() == 1) {
+        versions.add(new Change(Optional.empty(), same.getFirst()));
+      }
+      for (int i = 1; i < same.size(); i++) {
+        versions.add(new Change(Optional.of(same.get(i - 1)), same.get(i)));
+      }
+    }
+    return versions;
   }
 }

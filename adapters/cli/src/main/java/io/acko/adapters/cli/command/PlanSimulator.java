@@ -1,7 +1,8 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.SimulatedChange;
-import io.acko.application.plan.PreviewResult;
+import io.acko.application.plan.ChangePreview;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -26,7 +27,7 @@ public interface PlanSimulator {
     Optional<String> problem();
 
     /** Previews the next reconcile for a spec and changes nothing. */
-    PreviewResult plan(ClusterSpec desired);
+    Reading<ChangePreview> plan(ClusterSpec desired);
 
     /**
      * Applies a spec and runs the operator until it finishes or makes no more progress.

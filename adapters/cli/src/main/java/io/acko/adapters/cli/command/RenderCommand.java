@@ -12,15 +12,11 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Prints the manifests that the first reconcile of a cluster would apply. */
 @Command(
@@ -28,12 +24,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Print the manifests that the operator would create for a cluster.",
       "Each rack's aerospike.conf is in its ConfigMap. Use --conf to print only those."
-    },
-    mixinStandardHelpOptions = true)
-public final class RenderCommand implements Callable<Integer> {
-  private final CliEnvironment env;
+    })
+public final class RenderCommand extends CliCommand {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
 
   @Option(names = "--conf", description = "Print only aerospike.conf, one for each rack.")
@@ -47,7 +40,7 @@ public final class RenderCommand implements Callable<Integer> {
   private String namespace = "default";
 
   public RenderCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
@@ -56,12 +49,11 @@ public final class RenderCommand implements Callable<Integer> {
     for (InputCluster cluster : InputCluster.all(files.read(env), namespace, files.text())) {
       all &= render(cluster);
     }
-    spec.commandLine().getOut().flush();
+    out().flush();
     return all ? 0 : 1;
   }
 
   private boolean render(InputCluster cluster) {
-    PrintWriter out = spec.commandLine().getOut();
     ClusterSpec desired = cluster.spec(Optional.empty());
     RenderedManifests rendered =
         RenderedManifests.of(
@@ -77,35 +69,34 @@ public final class RenderCommand implements Callable<Integer> {
     if (rendered.objects().isEmpty()) {
       return waits(cluster, rendered);
     }
-    out.println("# " + cluster.key() + ": objects applied by the first reconcile, in order.");
-    rendered.waitReasons().forEach(one -> out.println("# Then waits: " + one.message() + "."));
+    out().println("# " + cluster.key() + ": objects applied by the first reconcile, in order.");
+    rendered.waitReasons().forEach(one -> out().println("# Then waits: " + one.message() + "."));
     if (desired.paused()) {
-      out.println("# spec.paused is true: nothing is applied until the cluster is resumed.");
+      out().println("# spec.paused is true: nothing is applied until the cluster is resumed.");
     }
     if (!confOnly) {
-      out.println("# Owner references get the cluster's UID after the API server assigns it.");
+      out().println("# Owner references get the cluster's UID after the API server assigns it.");
     }
     for (Manifest manifest : rendered.objects()) {
       if (!confOnly) {
-        out.print(YamlCodec.write(manifest.body()));
+        out().print(YamlCodec.write(manifest.body()));
       } else if (manifest.ref().kind() == ObjectKind.CONFIG_MAP) {
-        out.println("# " + manifest.ref().name());
-        out.print(manifest.body().text("data", "aerospike.conf").orElse(""));
+        out().println("# " + manifest.ref().name());
+        out().print(manifest.body().text("data", "aerospike.conf").orElse(""));
       }
     }
     return true;
   }
 
   private boolean waits(InputCluster cluster, RenderedManifests rendered) {
-    TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
+    TextWriter writer = errors();
     writer.line(cluster.key() + ": nothing is applied yet");
     rendered.waitReasons().forEach(one -> writer.text("  ", "waits: " + one.message()));
-    writer.flush();
     return false;
   }
 
   private boolean rejected(InputCluster cluster, Failure rejection) {
-    TextWriter writer = new TextWriter(spec.commandLine().getErr(), env.columns());
+    TextWriter writer = errors();
     writer.line(cluster.key() + ": nothing would be applied");
     ValidationResult validated = cluster.validate(Optional.empty());
     if (validated.errors() > 0) {
@@ -113,7 +104,6 @@ public final class RenderCommand implements Callable<Integer> {
     } else {
       writer.text("  ", rejection.message());
     }
-    writer.flush();
     return false;
   }
 }

@@ -8,13 +8,9 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Requests a rolling restart by adding an operation to the spec. */
 @Command(
@@ -23,7 +19,6 @@ import picocli.CommandLine.Spec;
       "Restart a cluster's pods one at a time, with safety checks.",
       "Use --wait or acko status --watch to follow the progress. Fails if another operation is in progress."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:requested; with --wait, the pods are restarted and the cluster is stable",
@@ -32,17 +27,10 @@ import picocli.CommandLine.Spec;
       "4:blocked by a safety check, a pause or the circuit breaker; still requested",
       "5:not finished within --timeout; still requested"
     })
-public final class RestartCommand implements Callable<Integer> {
+public final class RestartCommand extends ClusterCommand {
   /** With its prefix, an ID uses 19 of the 20 allowed characters. */
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
-
-  private final CliEnvironment env;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
-  private String name = "";
 
   @Option(
       names = "--pod",
@@ -57,26 +45,23 @@ public final class RestartCommand implements Callable<Integer> {
   private boolean refill;
 
   @Mixin private WaitOptions wait = new WaitOptions();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   public RestartCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
   public Integer call() {
     String id = "cli-" + ID.format(env.time().now());
     Optional<Duration> limit = wait.timeout();
-    return new EditRunner(env, connection, spec.commandLine())
-        .run(
-            name,
-            new RestartEdit(id, pods, refill),
-            (services, key) -> wait.isRequested() ? await(services, key, id, limit) : 0);
+    return edit(
+        new RestartEdit(id, pods, refill),
+        (services, key) -> wait.isRequested() ? await(services, key, id, limit) : 0);
   }
 
   private int await(CliServices services, ClusterKey key, String id, Optional<Duration> limit) {
     ResourceWatcher.Result result =
-        new RestartWaiter(id, new ProgressPrinter(spec.commandLine().getOut(), env.isTerminal()))
+        new RestartWaiter(id, new ProgressPrinter(out(), env.isTerminal()))
             .await(new ResourceWatcher(() -> services.reader().stored(key), env.time()), limit);
     result.print(key, spec.commandLine(), env.columns());
     return result.exitCode();

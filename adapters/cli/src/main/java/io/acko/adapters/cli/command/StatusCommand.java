@@ -7,41 +7,25 @@ import io.acko.adapters.cli.output.StatusPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.UsageException;
-import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.spec.ClusterKey;
-import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the problems, the data and the pods of a cluster. */
-@Command(
-    name = "status",
-    description = "Show the problems, the data and the pods of a cluster.",
-    mixinStandardHelpOptions = true)
-public final class StatusCommand implements Callable<Integer> {
-  private final CliEnvironment env;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
-  private String name = "";
+@Command(name = "status", description = "Show the problems, the data and the pods of a cluster.")
+public final class StatusCommand extends ClusterCommand {
 
   @Option(
       names = {"-w", "--watch"},
       description = "After the status, show the progress until you interrupt the command.")
   private boolean watch;
 
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOption output = new OutputOption();
 
   public StatusCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
@@ -60,8 +44,8 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private int watch(CliServices services, ClusterKey key) {
-    spec.commandLine().getOut().println();
-    ProgressPrinter printer = new ProgressPrinter(spec.commandLine().getOut(), env.isTerminal());
+    out().println();
+    ProgressPrinter printer = new ProgressPrinter(out(), env.isTerminal());
     ResourceWatcher.Result result =
         new ResourceWatcher(() -> services.reader().stored(key), env.time())
             .watch(
@@ -77,13 +61,10 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private void print(ClusterReport report) {
-    PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
-      out.println(PrettyJson.write(StatusDocument.of(report)));
-      out.flush();
+      out().println(PrettyJson.write(StatusDocument.of(report)));
     } else {
-      new StatusPrinter(report, env.time().now(), output.isWide())
-          .print(new TextWriter(out, env.columns()));
+      new StatusPrinter(report, env.time().now(), output.isWide()).print(writer());
     }
   }
 }

@@ -6,16 +6,7 @@ import io.acko.domain.spec.ClusterKey;
 import picocli.CommandLine;
 
 /** Reads the AerospikeCluster that a command names, and prints an error if that fails. */
-final class StoredClusterLoader {
-  private final CliEnvironment env;
-  private final ConnectionOptions connection;
-  private final CommandLine line;
-
-  StoredClusterLoader(CliEnvironment env, ConnectionOptions connection, CommandLine line) {
-    this.env = env;
-    this.connection = connection;
-    this.line = line;
-  }
+record StoredClusterLoader(CliEnvironment env, ConnectionOptions connection, CommandLine line) {
 
   /** Processes the resource and returns the exit code. */
   interface Action {

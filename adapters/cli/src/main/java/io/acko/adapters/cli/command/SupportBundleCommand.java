@@ -10,13 +10,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes a {@link SupportBundle} to a file. */
 @Command(
@@ -24,17 +19,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Write diagnostic information about a cluster to a zip file.",
       "Read-only. Secrets are not read, and passwords, tokens and keys are redacted."
-    },
-    mixinStandardHelpOptions = true)
-public final class SupportBundleCommand implements Callable<Integer> {
-  private final CliEnvironment env;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
-  private String name = "";
-
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
+    })
+public final class SupportBundleCommand extends ClusterCommand {
 
   @Option(
       names = "--to",
@@ -43,7 +29,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
   private Optional<Path> to = Optional.empty();
 
   public SupportBundleCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
@@ -69,11 +55,9 @@ public final class SupportBundleCommand implements Callable<Integer> {
         bundle.write(out);
       }
     } catch (IOException unwritable) {
-      spec.commandLine().getErr().println(file + " cannot be written: " + unwritable);
-      return 1;
+      return fail(file + " cannot be written: " + unwritable);
     }
-    spec.commandLine().getOut().println(file + " contains the support bundle of " + bundle.key());
-    spec.commandLine().getOut().flush();
+    out().println(file + " contains the support bundle of " + bundle.key());
     return 0;
   }
 }

@@ -7,19 +7,14 @@ import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Validates files offline, with the checks of the API server and the webhook. */
 @Command(
@@ -29,13 +24,10 @@ import picocli.CommandLine.Spec;
       "Applies the CRD schema and the admission webhook's rules. Templates are "
           + "resolved from the same files."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:valid", "1:validation failed", "2:invalid file or option"})
-public final class ValidateCommand implements Callable<Integer> {
-  private final CliEnvironment env;
+public final class ValidateCommand extends CliCommand {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FileOptions files = new FileOptions();
   @Mixin private OutputOption output = new OutputOption();
 
@@ -49,7 +41,7 @@ public final class ValidateCommand implements Callable<Integer> {
   private Optional<String> from = Optional.empty();
 
   public ValidateCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
@@ -79,12 +71,10 @@ public final class ValidateCommand implements Callable<Integer> {
             && results.stream()
                 .allMatch(one -> strict ? one.problems().isEmpty() : one.errors() == 0);
     ValidationPrinter printer = new ValidationPrinter(results, others);
-    PrintWriter out = spec.commandLine().getOut();
     if (output.isJson()) {
-      out.println(PrettyJson.write(printer.document(valid, inputErrors)));
-      out.flush();
+      out().println(PrettyJson.write(printer.document(valid, inputErrors)));
     } else if (!results.isEmpty()) {
-      printer.print(new TextWriter(out, env.columns()));
+      printer.print(writer());
     }
     new InputFiles(given, inputErrors).requireValid();
     return valid ? 0 : 1;

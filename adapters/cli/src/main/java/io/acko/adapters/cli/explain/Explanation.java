@@ -37,7 +37,7 @@ public final class Explanation {
     return printFields(writer, name)
         || printParameters(writer)
         || RulePrinter.print(name, writer)
-        || StatusTermPrinter.print(name, writer)
+        || new StatusGlossary().print(name, writer)
         || printFields(writer, "spec." + name)
         || printBackupFields(writer)
         || AnnotationPrinter.print(name, writer);
@@ -95,7 +95,7 @@ public final class Explanation {
     if (similar.isEmpty()) {
       similar.addAll(clusters.similar("spec." + name));
     }
-    similar.addAll(StatusTermPrinter.similar(name));
+    similar.addAll(new StatusGlossary().similar(name));
     similar.addAll(AnnotationPrinter.similar(name));
     return similar.stream().distinct().limit(8).toList();
   }

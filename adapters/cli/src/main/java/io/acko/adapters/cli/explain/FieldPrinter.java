@@ -6,18 +6,8 @@ import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
 
 /** Prints the description of a CRD field. */
-final class FieldPrinter {
+record FieldPrinter(String kind, SchemaFieldList fields, CrdField field) {
   private static final int COLUMN = 9;
-
-  private final String kind;
-  private final SchemaFieldList fields;
-  private final CrdField field;
-
-  FieldPrinter(String kind, SchemaFieldList fields, CrdField field) {
-    this.kind = kind;
-    this.fields = fields;
-    this.field = field;
-  }
 
   void print(TextWriter writer) {
     writer.line(field.path());

@@ -5,40 +5,24 @@ import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.NameSuggestions;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.RemovedParameter;
-import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds Aerospike parameters by path suffix, across all known server versions. */
 final class ParameterIndex {
   private static final String TYPED = "-";
 
-  private final TreeMap<ServerVersion, ParameterTable> tables = new TreeMap<>();
-
-  ParameterIndex() {
-    for (ServerVersion version : ParameterTable.versions()) {
-      tables.put(version, ParameterTable.of(version));
-    }
-  }
-
-  /** Returns the known server versions, oldest first. */
-  List<ServerVersion> versions() {
-    return List.copyOf(tables.keySet());
-  }
-
-  Optional<ConfigParameter> at(ServerVersion version, String context, String name) {
-    return Optional.ofNullable(tables.get(version))
-        .flatMap(table -> table.parameter(context, name));
-  }
+  private final List<ParameterTable> tables =
+      ParameterTable.versions().stream().map(ParameterTable::of).toList();
+  private final ParameterTable newest = tables.getLast();
 
   /** Returns the parameters of any version whose path has this suffix, as {@code context/name}. */
   SortedSet<String> matching(List<String> written) {
     SortedSet<String> found = new TreeSet<>();
-    for (ParameterTable table : tables.values()) {
+    for (ParameterTable table : tables) {
       for (ConfigParameter one : table.parameters()) {
         if (hasSuffix(path(one.context(), one.name()), written, table)) {
           found.add(one.context() + "/" + one.name());
@@ -50,23 +34,13 @@ final class ParameterIndex {
 
   /** Returns the newest version's sections whose path has this suffix. Plural names match too. */
   List<ConfigSectionDefinition> sections(List<String> written) {
-    ParameterTable newest = tables.lastEntry().getValue();
-    String last = written.getLast();
     return newest.sections().stream()
-        .filter(
-            one ->
-                hasSuffix(path(one.context(), one.name()), written, newest)
-                    || (one.plural().equals(Optional.of(last))
-                        && hasSuffix(
-                            path(one.context(), one.name()),
-                            withLast(written, one.name()),
-                            newest)))
+        .filter(one -> hasSuffix(path(one.context(), one.name()), singular(written, one), newest))
         .toList();
   }
 
   /** Returns the newest version's parameters and then sections directly inside a context. */
   List<String> inside(String context) {
-    ParameterTable newest = tables.lastEntry().getValue();
     List<String> names = new ArrayList<>();
     newest.parameters().stream()
         .filter(one -> one.context().equals(context) && !one.isEnterpriseOnly())
@@ -78,15 +52,17 @@ final class ParameterIndex {
     return names;
   }
 
-  private static List<String> withLast(List<String> steps, String last) {
+  /** Replaces the plural of the section at the end of a path with its name. */
+  private static List<String> singular(List<String> steps, ConfigSectionDefinition section) {
     List<String> copy = new ArrayList<>(steps);
-    copy.set(copy.size() - 1, last);
+    if (section.plural().equals(Optional.of(steps.getLast()))) {
+      copy.set(copy.size() - 1, section.name());
+    }
     return copy;
   }
 
   /** Returns the removed parameters whose path has this suffix. */
   List<RemovedParameter> removed(List<String> written) {
-    ParameterTable newest = tables.lastEntry().getValue();
     return newest.obsolete().stream()
         .filter(one -> hasSuffix(path(one.context(), one.name()), written, newest))
         .toList();
@@ -95,13 +71,12 @@ final class ParameterIndex {
   /** Returns similar names to suggest. */
   List<String> similar(String name) {
     SortedSet<String> names = new TreeSet<>();
-    tables.values().forEach(table -> table.parameters().forEach(one -> names.add(one.name())));
+    tables.forEach(table -> table.parameters().forEach(one -> names.add(one.name())));
     return NameSuggestions.nearest(name, names);
   }
 
   /** Returns the path in the spec, where repeated sections use their plural name. */
   List<String> specPath(String context, String name) {
-    ParameterTable newest = tables.lastEntry().getValue();
     List<String> steps = new ArrayList<>(List.of("spec", "aerospikeConfig"));
     String above = "";
     for (String part : context.isEmpty() ? List.<String>of() : List.of(context.split("/", -1))) {

@@ -6,6 +6,7 @@ import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterDefault;
 import io.acko.domain.aerospike.parameter.ParameterFlag;
 import io.acko.domain.aerospike.parameter.ParameterMutability;
+import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.parameter.ValueType;
 import java.util.ArrayList;
@@ -50,9 +51,10 @@ final class ParameterPrinter {
 
   private Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts() {
     Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts = new LinkedHashMap<>();
-    for (ServerVersion version : names.versions()) {
+    for (ServerVersion version : ParameterTable.versions()) {
       byFacts
-          .computeIfAbsent(names.at(version, context, name), _ -> new ArrayList<>())
+          .computeIfAbsent(
+              ParameterTable.of(version).parameter(context, name), _ -> new ArrayList<>())
           .add(version);
     }
     return byFacts;
@@ -61,7 +63,7 @@ final class ParameterPrinter {
   private String versions(List<ServerVersion> versions) {
     List<String> texts =
         versions.stream().map(version -> version.text().replaceFirst("\\.0$", "")).toList();
-    boolean newest = versions.contains(names.versions().getLast());
+    boolean newest = versions.contains(ParameterTable.versions().getLast());
     return String.join(", ", texts) + (newest ? " and later" : "");
   }
 

@@ -5,14 +5,7 @@ import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import java.util.List;
 
 /** Prints the contents of a section of {@code aerospike.conf}. */
-final class SectionPrinter {
-  private final ParameterIndex names;
-  private final ConfigSectionDefinition section;
-
-  SectionPrinter(ParameterIndex names, ConfigSectionDefinition section) {
-    this.names = names;
-    this.section = section;
-  }
+record SectionPrinter(ParameterIndex names, ConfigSectionDefinition section) {
 
   void print(TextWriter writer) {
     writer.line(

@@ -1,11 +1,14 @@
 package io.acko.adapters.cli.explain;
 
+import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.SortedMap;
@@ -16,6 +19,8 @@ import java.util.TreeMap;
  * files.
  */
 final class StatusGlossary {
+  private static final int COLUMN = 9;
+
   private final Properties meanings = new Properties();
   private final SortedMap<String, String> kinds = new TreeMap<>();
 
@@ -68,5 +73,23 @@ final class StatusGlossary {
   /** Returns the recommended action for a term. */
   String fix(String word) {
     return meanings.getProperty(word + ".fix", "");
+  }
+
+  /** Prints the description. Returns false if the term is unknown. */
+  boolean print(String word, TextWriter writer) {
+    String kind = kinds.getOrDefault(word, "");
+    if (kind.isEmpty()) {
+      return false;
+    }
+    writer.line(word);
+    writer.line("  " + kind);
+    writer.blank();
+    writer.entry("  ", "meaning", COLUMN, meaning(word));
+    writer.entry("  ", "fix", COLUMN, fix(word));
+    return true;
+  }
+
+  List<String> similar(String word) {
+    return SpellingSuggestions.closest(word, kinds.keySet()).stream().toList();
   }
 }

@@ -1,9 +1,6 @@
 package io.acko.adapters.cli.install;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.acko.adapters.ui.text.HtmlText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,18 +10,12 @@ import java.util.stream.Collectors;
  * Renders the installation manifests by replacing their placeholders with settings. The files are
  * generated from the Helm chart in {@code bootstrap/chart}.
  */
-public final class InstallManifest {
+public record InstallManifest(Installer.Settings settings) {
   /** A placeholder: a name and an optional argument. */
   private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)(?: (\\S+))?}}");
 
   private static final String SEPARATOR = "---\n";
   private static final String NAMESPACE_SELECTOR = "    namespaceSelector: {{namespaces}}\n";
-
-  private final Installer.Settings settings;
-
-  public InstallManifest(Installer.Settings settings) {
-    this.settings = settings;
-  }
 
   /** Returns the ServiceAccount, roles and bindings, cluster-wide or for the watched namespaces. */
   public String rbac() {
@@ -94,15 +85,7 @@ public final class InstallManifest {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  /** Reads a class path resource relative to this package. */
   private static String text(String file) {
-    try (InputStream stream = InstallManifest.class.getResourceAsStream(file)) {
-      if (stream == null) {
-        throw new IllegalStateException(file + " is not on the class path");
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException("cannot read " + file, unreadable);
-    }
+    return HtmlText.resource(InstallManifest.class, file);
   }
 }

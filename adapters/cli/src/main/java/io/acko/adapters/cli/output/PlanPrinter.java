@@ -8,7 +8,6 @@ import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PodImpact;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
@@ -118,27 +117,18 @@ public final class PlanPrinter {
 
   private static String seen(ObservedCluster cluster) {
     long ready = cluster.pods().stream().filter(ObservedPod::ready).count();
-    long answered =
-        cluster.aerospike().nodes().values().stream()
-            .filter(Reading.Known.class::isInstance)
-            .count();
+    var nodes = cluster.aerospike().nodes();
+    List<String> unreachable = new ArrayList<>();
+    nodes.forEach(
+        (pod, node) -> node.unknownReason().ifPresent(why -> unreachable.add(pod + ": " + why)));
+    int answered = nodes.size() - unreachable.size();
     String servers =
-        cluster.aerospike().nodes().isEmpty()
+        nodes.isEmpty()
             ? "no Aerospike node was queried"
             : answered
                 + " of "
-                + ValidationPrinter.counted(cluster.aerospike().nodes().size(), "Aerospike node")
+                + ValidationPrinter.counted(nodes.size(), "Aerospike node")
                 + " responded";
-    List<String> unreachable = new ArrayList<>();
-    cluster
-        .aerospike()
-        .nodes()
-        .forEach(
-            (pod, reading) -> {
-              if (reading instanceof Reading.Unknown<?>(String why)) {
-                unreachable.add(pod + ": " + why);
-              }
-            });
     return ValidationPrinter.counted(cluster.pods().size(), "pod")
         + ", "
         + ready

@@ -15,12 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Prints the effect of a change on each pod and on the Aerospike configuration. */
-final class PodImpactPrinter {
-  private final ChangePreview preview;
-
-  PodImpactPrinter(ChangePreview preview) {
-    this.preview = preview;
-  }
+record PodImpactPrinter(ChangePreview preview) {
 
   void print(TextWriter writer) {
     writer.blank();

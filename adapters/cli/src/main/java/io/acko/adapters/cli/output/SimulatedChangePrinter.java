@@ -6,14 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints the timeline of a simulated rollout. */
-public final class SimulatedChangePrinter {
+public record SimulatedChangePrinter(SimulatedChange change) {
   private static final int MAX_EVENTS = 60;
-
-  private final SimulatedChange change;
-
-  public SimulatedChangePrinter(SimulatedChange change) {
-    this.change = change;
-  }
 
   /** Prints one line per event, then the result. */
   public void print(TextWriter writer) {

@@ -6,7 +6,9 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.ClusterEvent;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The JSON form of {@code acko status}. Scripts rely on its fields, so only add to them. */
 public final class StatusDocument {
@@ -21,32 +23,16 @@ public final class StatusDocument {
         .put("generation", metadata.get("generation"))
         .put("status", report.object().map("status"))
         .put("podNodes", report.podNodes().known().map(JsonObject::ofTexts))
-        .put(
-            "backups",
-            report
-                .backups()
-                .known()
-                .map(all -> JsonArray.of(all.stream().map(StatusDocument::backup).toList())))
-        .put(
-            "events",
-            report
-                .events()
-                .known()
-                .map(all -> JsonArray.of(all.stream().map(StatusDocument::event).toList())))
+        .put("backups", array(report.backups(), StatusDocument::backup))
+        .put("events", array(report.events(), StatusDocument::event))
         .put(
             "unknown",
             JsonObject.build()
-                .put("podNodes", cause(report.podNodes()))
-                .put("backups", cause(report.backups()))
-                .put("events", cause(report.events()))
+                .putText("podNodes", report.podNodes().unknownReason())
+                .putText("backups", report.backups().unknownReason())
+                .putText("events", report.events().unknownReason())
                 .build())
         .build();
-  }
-
-  private static Optional<JsonValue> cause(Reading<?> reading) {
-    return reading instanceof Reading.Unknown<?>(String why)
-        ? Optional.of(JsonValue.of(why))
-        : Optional.empty();
   }
 
   private static JsonObject backup(JsonObject resource) {
@@ -64,5 +50,10 @@ public final class StatusDocument {
         .put("message", event.message())
         .put("at", event.at().map(at -> JsonValue.of(at.toString())))
         .build();
+  }
+
+  private static <T> Optional<JsonArray> array(
+      Reading<List<T>> items, Function<T, JsonObject> toJson) {
+    return items.known().map(all -> JsonArray.of(all.stream().map(toJson).toList()));
   }
 }

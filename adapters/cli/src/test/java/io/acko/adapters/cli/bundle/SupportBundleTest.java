@@ -8,7 +8,7 @@ import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
-import io.acko.application.plan.PreviewResult;
+import io.acko.application.plan.ChangePreview;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -39,8 +39,8 @@ import tools.jackson.databind.json.JsonMapper;
 class SupportBundleTest {
   private static final ClusterKey KEY = new ClusterKey("data", "memory-3");
   private static final Instant NOON = Instant.parse("2026-01-02T12:00:00Z");
-  private static final PreviewResult UNSEEN =
-      new PreviewResult.Unavailable("password=hunter2-c was refused");
+  private static final Reading<ChangePreview> UNSEEN =
+      new Reading.Unknown<>("password=hunter2-c was refused");
 
   private static final Reading<List<JsonObject>> NO_BACKUPS = new Reading.Known<>(List.of());
 
@@ -193,7 +193,7 @@ class SupportBundleTest {
     PlanSimulation simulation = new PlanSimulation(KEY, 1);
     simulation.create(spec.document());
     OperatorProcess ports = simulation.readOnlyPorts();
-    PreviewResult preview =
+    Reading<ChangePreview> preview =
         new PlanCluster(
                 new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
                 ports.observer(),

@@ -11,7 +11,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.SpecBuilder;
 import io.acko.application.plan.ChangePreview;
-import io.acko.application.plan.PreviewResult;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeCommander;
@@ -105,7 +104,7 @@ class CustomAdapterTest {
                 new PreviewModule())
             .getInstance(PlanCluster.class);
     return plan.plan(SimulationEnvironment.CLUSTER, ANOTHER_IMAGE)
-            instanceof PreviewResult.Available(ChangePreview preview)
+            instanceof Reading.Known(ChangePreview preview)
         ? preview.observed().orElseThrow().aerospike().nodes()
         : new TreeMap<>();
   }

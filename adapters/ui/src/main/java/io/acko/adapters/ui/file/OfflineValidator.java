@@ -64,16 +64,11 @@ public final class OfflineValidator {
       ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
     List<Problem> problems = new ArrayList<>(basics(given));
     AdmissionRequest request = request(given, kind, before);
-    switch (admission.validate(request)) {
-      case AdmissionResult.Allowed(List<ValidationFinding> warnings) ->
-          add(warnings, false, problems);
-      case AdmissionResult.Denied(
-              List<ValidationFinding> findings,
-              List<ValidationFinding> warnings) -> {
-        add(findings, true, problems);
-        add(warnings, false, problems);
-      }
+    AdmissionResult result = admission.validate(request);
+    if (result instanceof AdmissionResult.Denied denied) {
+      add(denied.findings(), true, problems);
     }
+    add(result.warnings(), false, problems);
     List<SchemaViolation> stored =
         before.map(object -> SchemaValidator.of(definition(kind), object)).orElse(List.of());
     for (SchemaViolation violation : SchemaValidator.of(definition(kind), given.object())) {

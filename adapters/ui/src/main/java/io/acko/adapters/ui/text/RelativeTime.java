@@ -1,9 +1,8 @@
 package io.acko.adapters.ui.text;
 
+import io.acko.domain.json.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.Optional;
 
 /** Formats times relative to the present. */
 public final class RelativeTime {
@@ -21,15 +20,7 @@ public final class RelativeTime {
 
   /** Formats an ISO 8601 timestamp. Any other text is returned unchanged. */
   public static String of(String time, Instant now) {
-    return parse(time).map(instant -> of(instant, now)).orElse(time);
-  }
-
-  static Optional<Instant> parse(String time) {
-    try {
-      return Optional.of(Instant.parse(time));
-    } catch (DateTimeParseException noTime) {
-      return Optional.empty();
-    }
+    return Timestamps.parse(time).map(instant -> of(instant, now)).orElse(time);
   }
 
   /** Returns a text such as {@code 40 s}, {@code 5 min} or {@code 2 h 10 min}. */

@@ -41,11 +41,7 @@ public final class TextWriter {
 
   /** Prints a label, padded to {@code column} characters, and a wrapped text. */
   public void entry(String indent, String word, int column, String text) {
-    String head = indent + pad(word, column) + " ";
-    List<String> lines = wrap(filter.apply(text), Math.max(MIN_WIDTH, width - head.length()));
-    for (int i = 0; i < lines.size(); i++) {
-      line((i == 0 ? head : " ".repeat(head.length())) + lines.get(i));
-    }
+    item(indent + pad(word, column) + " ", text);
   }
 
   /** Prints an indented, wrapped text. */
