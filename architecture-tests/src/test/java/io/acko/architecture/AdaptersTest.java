@@ -85,7 +85,6 @@ class AdaptersTest {
                   "ApiRequests",
                   "BackupCache",
                   "HealthCheck",
-                  "WorkQueueStats",
                   "TelemetryEndpoint",
                   "WatchAges",
                   "MonitoringAssets"),

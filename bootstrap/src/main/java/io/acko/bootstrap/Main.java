@@ -3,7 +3,6 @@ package io.acko.bootstrap;
 import com.google.inject.CreationException;
 import io.acko.adapters.cli.command.Commands;
 import io.acko.adapters.ui.file.UsageException;
-import io.acko.bootstrap.config.InvalidSettingException;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
@@ -95,16 +94,13 @@ public final class Main implements Callable<Integer> {
         (thrown, command, _) -> {
           Collection<String> why =
               switch (thrown) {
-                case InvalidSettingException wrong -> List.of(String.valueOf(wrong.getMessage()));
                 case UsageException wrong -> List.of(String.valueOf(wrong.getMessage()));
                 case CreationException failure -> causes(failure);
                 case UncheckedIOException failed -> List.of(String.valueOf(failed.getMessage()));
                 default -> throw thrown;
               };
           why.forEach(command.getErr()::println);
-          return thrown instanceof InvalidSettingException || thrown instanceof UsageException
-              ? 2
-              : 1;
+          return thrown instanceof UsageException ? 2 : 1;
         });
     return line;
   }

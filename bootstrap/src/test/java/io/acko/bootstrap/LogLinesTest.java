@@ -9,15 +9,16 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
+import com.google.inject.TypeLiteral;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.metrics.ApiRequests;
 import io.acko.adapters.observability.metrics.BackupCache;
 import io.acko.adapters.observability.metrics.WatchAges;
-import io.acko.adapters.observability.metrics.WorkQueueStats;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
@@ -44,6 +45,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,11 +69,8 @@ class LogLinesTest {
                 bind(BackupCache.class).toInstance(_ -> new Reading.Known<>(List.of()));
                 bind(CronCalendar.class).toInstance((_, _, after) -> new Reading.Known<>(after));
                 bind(LeaderStatus.class).toInstance(() -> true);
-                bind(WorkQueueStats.class)
-                    .toInstance(
-                        () ->
-                            new WorkQueueStats.QueueSnapshot(
-                                0, 0, 0, Duration.ZERO, Duration.ZERO));
+                bind(new TypeLiteral<Supplier<WorkQueueState>>() {})
+                    .toInstance(() -> new WorkQueueState(0, 0, 0, Duration.ZERO, Duration.ZERO));
                 bind(HealthCheck.class)
                     .toInstance(
                         new HealthCheck() {

@@ -34,15 +34,6 @@ public final class ReconcileLoop extends WorkLoop<ClusterKey> {
   private final Set<ClusterKey> unfinishedPolls = new TreeSet<>();
   private Instant lastPoll = Instant.MIN;
 
-  /** Creates a loop with the default delays. */
-  public ReconcileLoop(
-      ReconcileCluster reconcile,
-      ReconcileExecutor executor,
-      TimeSource time,
-      ReconcileListener listener) {
-    this(reconcile, executor, time, listener, ReconcileDelays.DEFAULT);
-  }
-
   public ReconcileLoop(
       ReconcileCluster reconcile,
       ReconcileExecutor executor,

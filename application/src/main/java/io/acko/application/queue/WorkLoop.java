@@ -1,6 +1,7 @@
 package io.acko.application.queue;
 
 import io.acko.application.port.runtime.ReconcileExecutor;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.plan.Requeue;
 import java.time.Duration;

@@ -39,9 +39,4 @@ public record ReconcileMemory(
   public ReconcileMemory {
     usedTokens = List.copyOf(usedTokens);
   }
-
-  /** Returns whether writes are postponed by a Retry-After or after a failed status write. */
-  public boolean isBackingOff() {
-    return retries.awaitsStatus();
-  }
 }

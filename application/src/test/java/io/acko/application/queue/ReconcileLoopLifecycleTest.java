@@ -14,6 +14,7 @@ import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.StepOutcome;
@@ -150,7 +151,8 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
             () -> now),
         this,
         () -> now,
-        this);
+        this,
+        ReconcileDelays.DEFAULT);
   }
 
   @Override

@@ -47,7 +47,12 @@ class ReconcileLoopTest {
   private JsonObject config = Clusters.config();
 
   private ReconcileLoop loop =
-      new ReconcileLoop(useCase(ReconcileDelays.DEFAULT), execution(), () -> now, journal());
+      new ReconcileLoop(
+          useCase(ReconcileDelays.DEFAULT),
+          execution(),
+          () -> now,
+          journal(),
+          ReconcileDelays.DEFAULT);
 
   @Test
   void startsReconcileWhenDue() {
@@ -133,7 +138,8 @@ class ReconcileLoopTest {
             useCase(new ReconcileDelays(minute, minute, minute)),
             execution(),
             () -> now,
-            journal());
+            journal(),
+            ReconcileDelays.DEFAULT);
     loop.changed(Clusters.KEY);
     wakeWhenDue();
     started.getFirst().run();

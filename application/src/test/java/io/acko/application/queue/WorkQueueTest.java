@@ -2,6 +2,7 @@ package io.acko.application.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.spec.ClusterKey;

@@ -59,7 +59,7 @@ class RetryAfterTest {
     reconcileRun(view);
 
     assertThat(asked).contains(IoRequest.Write.class, IoRequest.UpdateStatus.class);
-    assertThat(memory.isBackingOff()).isFalse();
+    assertThat(memory.retries().awaitsStatus()).isFalse();
   }
 
   /** Otherwise a clock that was briefly a day ahead would cause a wait of one day. */
@@ -113,7 +113,7 @@ class RetryAfterTest {
     published = done();
     reconcileRun(view);
 
-    assertThat(memory.isBackingOff()).isFalse();
+    assertThat(memory.retries().awaitsStatus()).isFalse();
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.acko.bootstrap.config;
 
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -27,6 +28,9 @@ public final class EnvironmentSettings {
    */
   private static final Pattern LINK_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
 
+  private static final List<String> VARIABLES =
+      Arrays.stream(Setting.values()).map(Setting::variable).toList();
+
   private EnvironmentSettings() {}
 
   public static Map<Setting, String> read(Map<String, String> environment) {
@@ -41,23 +45,19 @@ public final class EnvironmentSettings {
   }
 
   private static boolean isUnrelated(String name, String value) {
-    boolean ours =
-        Arrays.stream(Setting.values()).anyMatch(setting -> setting.variable().equals(name));
+    boolean ours = VARIABLES.contains(name);
     return name.startsWith(CONTROL_PLANE)
         || (ours ? LINK_VALUE.matcher(value).matches() : SERVICE_LINK.matcher(name).matches());
   }
 
   private static Setting known(String name) {
-    List<String> variables = Arrays.stream(Setting.values()).map(Setting::variable).toList();
-    return Arrays.stream(Setting.values())
-        .filter(setting -> setting.variable().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidSettingException(
-                    "unknown setting "
-                        + name
-                        + " in the environment"
-                        + SpellingSuggestions.hint(name, variables)));
+    if (!VARIABLES.contains(name)) {
+      throw new UsageException(
+          "unknown setting "
+              + name
+              + " in the environment"
+              + SpellingSuggestions.hint(name, VARIABLES));
+    }
+    return Setting.valueOf(name.substring(Setting.PREFIX.length()));
   }
 }

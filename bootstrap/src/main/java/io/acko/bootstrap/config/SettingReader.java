@@ -1,5 +1,6 @@
 package io.acko.bootstrap.config;
 
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
@@ -15,8 +16,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses setting values. Throws {@link InvalidSettingException} for an invalid one. */
-final class SettingReader {
+/** Parses setting values. Throws {@link UsageException} for an invalid one. */
+record SettingReader(Map<Setting, String> given) {
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,5})h)?(?:(\\d{1,6})m)?(?:(\\d{1,7})s)?(?:(\\d{1,9})ms)?");
 
@@ -27,12 +28,6 @@ final class SettingReader {
   private static final Pattern OBJECT =
       Pattern.compile("[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*");
   private static final int LONGEST_OBJECT = 253;
-
-  private final Map<Setting, String> given;
-
-  SettingReader(Map<Setting, String> given) {
-    this.given = given;
-  }
 
   Optional<String> text(Setting setting) {
     String value = given.getOrDefault(setting, setting.defaultValue()).strip();
@@ -173,8 +168,8 @@ final class SettingReader {
     return text(setting).orElseThrow(() -> invalid(setting, "", setting.valueLabel()));
   }
 
-  static InvalidSettingException invalid(Setting setting, String value, String expected) {
-    return new InvalidSettingException(
+  static UsageException invalid(Setting setting, String value, String expected) {
+    return new UsageException(
         setting.option()
             + " (or "
             + setting.variable()

@@ -1,5 +1,6 @@
 package io.acko.bootstrap.lifecycle;
 
+import com.google.inject.Inject;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
@@ -29,6 +30,7 @@ public final class Operator implements AutoCloseable {
   private final WebhookServer webhook;
   private final KubernetesSession session;
 
+  @Inject
   public Operator(
       ReconcileLoop loop,
       VirtualThreadReconcileExecutor executor,

@@ -1,5 +1,6 @@
 package io.acko.bootstrap.lifecycle;
 
+import com.google.inject.Inject;
 import io.acko.adapters.cli.install.Installer;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
@@ -12,23 +13,19 @@ public final class WebhookInstallation implements AutoCloseable {
   private final WebhookInstaller installer;
   private final CertificateProvisioner keys;
   private final KubernetesSession session;
-  private final boolean selfManaged;
+
+  @Inject
+  public WebhookInstallation(
+      WebhookInstaller installer, CertificateProvisioner keys, KubernetesSession session) {
+    this.installer = installer;
+    this.keys = keys;
+    this.session = session;
+  }
 
   /**
    * @param selfManaged whether the operator manages the certificates and the {@code caBundle}
    */
-  public WebhookInstallation(
-      WebhookInstaller installer,
-      CertificateProvisioner keys,
-      KubernetesSession session,
-      boolean selfManaged) {
-    this.installer = installer;
-    this.keys = keys;
-    this.session = session;
-    this.selfManaged = selfManaged;
-  }
-
-  public Installer.Result run(String manifests) {
+  public Installer.Result run(String manifests, boolean selfManaged) {
     List<String> errors = new ArrayList<>(installer.apply(manifests));
     List<String> notes = new ArrayList<>();
     if (errors.isEmpty() && selfManaged) {

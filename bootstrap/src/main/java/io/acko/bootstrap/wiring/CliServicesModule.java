@@ -9,7 +9,6 @@ import io.acko.adapters.cli.command.CliServices;
 import io.acko.adapters.kubernetes.KubernetesModule;
 import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
-import io.acko.adapters.kubernetes.client.KubernetesSettings.LeaseSettings;
 import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -24,31 +23,14 @@ import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.ReconcilePlanner;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
 
 /** Wires the CLI's use cases to an API server, with uncached reads and no leader election. */
 public final class CliServicesModule extends AbstractModule {
-  private final Optional<Path> kubeconfig;
-  private final Optional<String> context;
-  private final Duration requestTimeout;
-  private final String identity;
+  private final KubernetesSettings settings;
   private final TimeSource time;
 
-  /**
-   * @param identity a name that is unique to this process
-   */
-  public CliServicesModule(
-      Optional<Path> kubeconfig,
-      Optional<String> context,
-      Duration requestTimeout,
-      String identity,
-      TimeSource time) {
-    this.kubeconfig = kubeconfig;
-    this.context = context;
-    this.requestTimeout = requestTimeout;
-    this.identity = identity;
+  CliServicesModule(KubernetesSettings settings, TimeSource time) {
+    this.settings = settings;
     this.time = time;
   }
 
@@ -57,11 +39,7 @@ public final class CliServicesModule extends AbstractModule {
     install(new KubernetesModule());
     install(new AerospikeModule());
     bind(TimeSource.class).toInstance(time);
-    bind(KubernetesSettings.class)
-        .toInstance(
-            KubernetesSettings.defaults(
-                    kubeconfig, LeaseSettings.defaults("default", identity), OperatorModule.VERSION)
-                .with(context, requestTimeout));
+    bind(KubernetesSettings.class).toInstance(settings);
   }
 
   @Provides

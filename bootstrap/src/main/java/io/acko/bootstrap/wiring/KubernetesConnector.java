@@ -15,29 +15,19 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Connects the CLI to an API server, with the same connection settings as the operator. */
-final class KubernetesConnector implements ClusterConnector {
+record KubernetesConnector(Map<String, String> environment, TimeSource time)
+    implements ClusterConnector {
   private static final Set<Setting> SHARED =
       EnumSet.of(Setting.KUBECONFIG, Setting.REQUEST_TIMEOUT);
-
-  private final Map<String, String> environment;
-  private final TimeSource time;
-
-  KubernetesConnector(Map<String, String> environment, TimeSource time) {
-    this.environment = environment;
-    this.time = time;
-  }
 
   @Override
   public CliServices connect(Optional<String> kubeconfig, Optional<String> context) {
     OperatorSettings settings = settings(kubeconfig);
-    return Injectors.wire(
-        new CliServicesModule(
-            settings.kubeconfig(),
-            context,
-            settings.requestTimeout(),
-            "acko_" + UUID.randomUUID(),
-            time),
-        CliServices.class);
+    var lease = KubernetesSettings.LeaseSettings.defaults("default", "acko_" + UUID.randomUUID());
+    KubernetesSettings kubernetes =
+        KubernetesSettings.defaults(settings.kubeconfig(), lease, OperatorModule.VERSION)
+            .with(context, settings.requestTimeout());
+    return Injectors.wire(new CliServicesModule(kubernetes, time), CliServices.class);
   }
 
   @Override

@@ -1,7 +1,10 @@
 package io.acko.bootstrap.wiring;
 
+import com.google.inject.Module;
+import com.google.inject.util.Modules;
 import io.acko.adapters.cli.install.Installer;
 import io.acko.adapters.observability.metrics.MonitoringAssets;
+import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings;
@@ -13,12 +16,7 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Gives the CLI's installation commands the operator's settings and adapters. */
-final class OperatorInstaller implements Installer {
-  private final TimeSource time;
-
-  OperatorInstaller(TimeSource time) {
-    this.time = time;
-  }
+record OperatorInstaller(TimeSource time) implements Installer {
 
   @Override
   public Settings settings(CommandSpec command) {
@@ -44,11 +42,16 @@ final class OperatorInstaller implements Installer {
   public Result installWebhook(CommandSpec command, String manifests) {
     OperatorSettings settings = withWebhook(command);
     LogSetup.apply(settings);
-    try (WebhookInstallation installation =
-        Injectors.wire(
-            new InstallerModule(settings, Operator.newIdentity(), time),
-            WebhookInstallation.class)) {
-      return installation.run(manifests);
+    // The installer writes without holding the Lease. Every write has a precondition, so it cannot
+    // overwrite a running operator's changes.
+    Module module =
+        Modules.override(new OperatorModule(settings, Operator.newIdentity(), time))
+            .with(
+                binder -> binder.bind(LeaderStatus.class).toInstance(() -> true),
+                binder -> binder.bind(WebhookInstallation.class));
+    try (WebhookInstallation installation = Injectors.wire(module, WebhookInstallation.class)) {
+      return installation.run(
+          manifests, settings.webhook().mode() == OperatorSettings.WebhookMode.SELF_MANAGED);
     }
   }
 

@@ -7,20 +7,16 @@ import com.google.inject.name.Named;
 import io.acko.adapters.aerospike.AerospikeModule;
 import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.adapters.kubernetes.KubernetesModule;
-import io.acko.adapters.kubernetes.client.KubernetesSession;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
-import io.acko.adapters.observability.http.TelemetryEndpoint;
 import io.acko.adapters.observability.metrics.ApiRequests;
 import io.acko.adapters.observability.metrics.BackupCache;
 import io.acko.adapters.observability.metrics.WatchAges;
-import io.acko.adapters.observability.metrics.WorkQueueStats;
 import io.acko.adapters.statuspage.StatusPageModule;
-import io.acko.adapters.statuspage.http.StatusPageServer;
 import io.acko.adapters.statuspage.page.Overview;
 import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookSettings;
@@ -33,10 +29,10 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.queue.ReconcileLoop;
-import io.acko.application.queue.WorkQueueState;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.application.usecase.ReconcileBackup;
 import io.acko.application.usecase.ReconcileCluster;
@@ -82,6 +78,7 @@ public final class OperatorModule extends AbstractModule {
     install(new StatusPageModule(settings.statusPagePort()));
     install(new WebhookModule(webhook()));
     bind(CronCalendar.class).toInstance(new UnixCronCalendar());
+    bind(Operator.class).in(Singleton.class);
     bind(TimeSource.class).toInstance(time);
     bind(KubernetesSettings.class).toInstance(kubernetes());
   }
@@ -102,7 +99,6 @@ public final class OperatorModule extends AbstractModule {
             lease.retryPeriod()),
         settings.requestTimeout(),
         settings.requestsInFlight(),
-        KubernetesSettings.FIELD_MANAGER,
         VERSION,
         KubernetesSettings.WebhookObjects.of(lease.namespace(), settings.webhook().name()));
   }
@@ -223,43 +219,13 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static WorkQueueStats workQueue(ReconcileLoop loop) {
-    return () -> {
-      WorkQueueState state = loop.queueState();
-      return new WorkQueueStats.QueueSnapshot(
-          state.clusters(), state.waiting(), state.running(), state.overdue(), state.longest());
-    };
+  static Supplier<WorkQueueState> workQueue(ReconcileLoop loop) {
+    return loop::queueState;
   }
 
   @Provides
   @Singleton
   static ApiRequests apiRequests(RequestMetrics tally) {
     return row -> tally.each(row::accept);
-  }
-
-  @Provides
-  @Singleton
-  static Operator operator(
-      ReconcileLoop loop,
-      VirtualThreadReconcileExecutor execution,
-      LeaderGatedQueue leaderGatedQueue,
-      BackupController backups,
-      ClusterWatch watch,
-      LeaderElection election,
-      TelemetryEndpoint endpoint,
-      StatusPageServer statusPage,
-      WebhookServer webhook,
-      KubernetesSession session) {
-    return new Operator(
-        loop,
-        execution,
-        leaderGatedQueue,
-        backups,
-        watch,
-        election,
-        endpoint,
-        statusPage,
-        webhook,
-        session);
   }
 }

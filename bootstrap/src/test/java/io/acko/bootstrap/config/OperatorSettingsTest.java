@@ -3,6 +3,7 @@ package io.acko.bootstrap.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.acko.adapters.ui.file.UsageException;
 import io.acko.bootstrap.config.OperatorSettings.WebhookMode;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -80,7 +81,7 @@ class OperatorSettingsTest {
   })
   void rejectsInvalidValueAndNamesSetting(Setting setting, String value) {
     assertThatThrownBy(() -> OperatorSettings.read(Map.of(setting, value)))
-        .isInstanceOf(InvalidSettingException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageContaining("--");
   }
 
@@ -101,7 +102,7 @@ class OperatorSettingsTest {
   @Test
   void selectorRequiresOwnLeaseName() {
     assertThatThrownBy(() -> OperatorSettings.read(Map.of(Setting.SELECTOR, "shard=west")))
-        .isInstanceOf(InvalidSettingException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageContaining("--lease-name");
     OperatorSettings settings =
         OperatorSettings.read(
@@ -114,7 +115,7 @@ class OperatorSettingsTest {
   @Test
   void rejectsUnknownVariableWithSuggestion() {
     assertThatThrownBy(() -> EnvironmentSettings.read(Map.of("ACKO_OPENDURATION", "1m")))
-        .isInstanceOf(InvalidSettingException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageContaining("ACKO_OPEN_DURATION");
   }
 

@@ -28,7 +28,6 @@ import io.acko.adapters.kubernetes.read.KubernetesLiveVersionReader;
 import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.read.ListingClusterObserver;
 import io.acko.adapters.kubernetes.read.ListingTemplateRepository;
-import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
 import io.acko.adapters.kubernetes.webhook.KubernetesWebhookCertificateStore;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.kubernetes.write.KubernetesBackupClient;
@@ -55,6 +54,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -80,12 +80,29 @@ public final class KubernetesModule extends AbstractModule {
   protected void configure() {
     requireBinding(KubernetesSettings.class);
     requireBinding(TimeSource.class);
-    bind(ClusterWatch.class).to(CompositeWatch.class);
     bind(TemplateRepository.class).to(InformerTemplateRepository.class);
-    bind(ClusterObserver.class).to(InformerClusterObserver.class);
     bind(EventRecorder.class).to(KubernetesEventRecorder.class);
     bind(LeaderStatus.class).to(LeaderElectionLoop.class);
     bind(LeaderElection.class).to(LeaderElectionLoop.class);
+    bind(RequestMetrics.class).toInstance(new RequestMetrics());
+    bind(KubernetesFailureMapper.class).toInstance(new KubernetesFailureMapper());
+    bind(ConversionCache.class).toInstance(new ConversionCache());
+    construct(ClusterWatch.class, CompositeWatch.class);
+    construct(ClusterObserver.class, InformerClusterObserver.class);
+    construct(UncachedReader.class, UncachedReader.class);
+    construct(ForceRetryRequester.class, KubernetesForceRetryRequester.class);
+    construct(ClusterReader.class, KubernetesClusterReader.class);
+    construct(UnwatchedResourceReader.class, KubernetesUnwatchedResourceReader.class);
+    construct(LiveVersionReader.class, KubernetesLiveVersionReader.class);
+    construct(ClusterEditor.class, KubernetesClusterEditor.class);
+  }
+
+  /** Binds a singleton that its only public constructor creates from other bindings. */
+  @SuppressWarnings("unchecked") // A constructor creates instances of its own class.
+  private <T> void construct(Class<T> type, Class<? extends T> implementation) {
+    bind(type)
+        .toConstructor((Constructor<T>) implementation.getConstructors()[0])
+        .in(Singleton.class);
   }
 
   @Provides
@@ -104,12 +121,6 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static RequestMetrics requestMetrics() {
-    return new RequestMetrics();
-  }
-
-  @Provides
-  @Singleton
   public static RestClient api(
       KubernetesSession session, KubernetesSettings settings, LeaderStatus leadership) {
     ConcurrencyLimiter limit = new ConcurrencyLimiter(settings.requestsInFlight(), leadership);
@@ -121,18 +132,6 @@ public final class KubernetesModule extends AbstractModule {
   @Named(REQUESTS_WAIT)
   static BooleanSupplier requestsWait(RestClient api) {
     return api::hasWaitingRequests;
-  }
-
-  @Provides
-  @Singleton
-  static KubernetesFailureMapper mapper() {
-    return new KubernetesFailureMapper();
-  }
-
-  @Provides
-  @Singleton
-  static ConversionCache conversions() {
-    return new ConversionCache();
   }
 
   @Provides
@@ -154,57 +153,29 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static CompositeWatch compositeWatch(
-      InformerClusterWatch clusters, InformerTemplateRepository templates) {
-    return new CompositeWatch(clusters, templates);
-  }
-
-  @Provides
-  @Singleton
   static WebhookCertificateStore certificateStore(
       RestClient api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
     return new KubernetesWebhookCertificateStore(
-        api, mapper, settings.webhook(), settings.fieldManager());
+        api, mapper, settings.webhook(), KubernetesSettings.FIELD_MANAGER);
   }
 
   @Provides
   @Singleton
   static WebhookInstaller webhookInstaller(
       KubernetesSession session, RestClient api, KubernetesSettings settings) {
-    return new ApiWebhookInstaller(session.client(), api, settings.webhook());
+    return new WebhookInstaller(session.client(), api, settings.webhook());
   }
 
   @Provides
   @Singleton
-  static InformerClusterObserver observer(
-      InformerClusterWatch watch, ConversionCache conversions, UncachedReader reader) {
-    return new InformerClusterObserver(watch, conversions, reader);
+  public static ResourceWriter writer(RestClient api, KubernetesFailureMapper mapper) {
+    return new KubernetesResourceWriter(api.forLeader(), mapper, KubernetesSettings.FIELD_MANAGER);
   }
 
   @Provides
   @Singleton
-  public static ResourceWriter writer(
-      RestClient api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
-    return new KubernetesResourceWriter(api.forLeader(), mapper, settings.fieldManager());
-  }
-
-  @Provides
-  @Singleton
-  static StatusWriter statusWriter(
-      RestClient api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
-    return new KubernetesStatusWriter(api.forLeader(), mapper, settings.fieldManager());
-  }
-
-  @Provides
-  @Singleton
-  static ForceRetryRequester annotator(RestClient api, KubernetesFailureMapper mapper) {
-    return new KubernetesForceRetryRequester(api, mapper);
-  }
-
-  @Provides
-  @Singleton
-  static UncachedReader singleRequest(RestClient api, KubernetesFailureMapper mapper) {
-    return new UncachedReader(api, mapper);
+  static StatusWriter statusWriter(RestClient api, KubernetesFailureMapper mapper) {
+    return new KubernetesStatusWriter(api.forLeader(), mapper, KubernetesSettings.FIELD_MANAGER);
   }
 
   @Provides
@@ -223,32 +194,8 @@ public final class KubernetesModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static ClusterReader clusterReader(UncachedReader reader) {
-    return new KubernetesClusterReader(reader);
-  }
-
-  @Provides
-  @Singleton
-  static UnwatchedResourceReader unwatchedReader(RestClient api, UncachedReader reader) {
-    return new KubernetesUnwatchedResourceReader(api, reader);
-  }
-
-  @Provides
-  @Singleton
-  static LiveVersionReader liveVersionReader(RestClient api, KubernetesFailureMapper mapper) {
-    return new KubernetesLiveVersionReader(api, mapper);
-  }
-
-  @Provides
-  @Singleton
   static BackupClient backupClient(RestClient api, KubernetesFailureMapper mapper) {
     return new KubernetesBackupClient(api, mapper);
-  }
-
-  @Provides
-  @Singleton
-  static ClusterEditor editor(RestClient api, KubernetesFailureMapper mapper) {
-    return new KubernetesClusterEditor(api, mapper);
   }
 
   @Provides
@@ -267,17 +214,15 @@ public final class KubernetesModule extends AbstractModule {
       InformerClusterWatch caches,
       RestClient api,
       KubernetesFailureMapper mapper,
-      KubernetesEventRecorder events,
-      KubernetesSettings settings) {
+      KubernetesEventRecorder events) {
     return new KubernetesBackupRepository(
-        caches, api.forLeader(), mapper, events, settings.fieldManager());
+        caches, api.forLeader(), mapper, events, KubernetesSettings.FIELD_MANAGER);
   }
 
   @Provides
   @Singleton
-  static JobRepository jobs(
-      RestClient api, KubernetesFailureMapper mapper, KubernetesSettings settings) {
-    return new KubernetesJobRepository(api.forLeader(), mapper, settings.fieldManager());
+  static JobRepository jobs(RestClient api, KubernetesFailureMapper mapper) {
+    return new KubernetesJobRepository(api.forLeader(), mapper, KubernetesSettings.FIELD_MANAGER);
   }
 
   @Provides

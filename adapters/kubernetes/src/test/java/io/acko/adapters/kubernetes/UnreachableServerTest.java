@@ -13,7 +13,7 @@ import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.informer.ConversionCache;
 import io.acko.adapters.kubernetes.informer.InformerClusterObserver;
 import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
-import io.acko.adapters.kubernetes.webhook.ApiWebhookInstaller;
+import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.kubernetes.write.KubernetesForceRetryRequester;
 import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
@@ -132,8 +132,8 @@ class UnreachableServerTest {
   @Test
   void installReportsConnectionError() {
     controlPlane.stopApiServer();
-    ApiWebhookInstaller installer =
-        new ApiWebhookInstaller(
+    WebhookInstaller installer =
+        new WebhookInstaller(
             client,
             api,
             KubernetesSettings.WebhookObjects.of(

@@ -13,25 +13,24 @@ import io.acko.adapters.observability.metrics.BackupScheduleGauges;
 import io.acko.adapters.observability.metrics.CertificateGauges;
 import io.acko.adapters.observability.metrics.MetricsListener;
 import io.acko.adapters.observability.metrics.ProcessGauges;
-import io.acko.adapters.observability.metrics.RequestCounters;
 import io.acko.adapters.observability.metrics.WatchAges;
-import io.acko.adapters.observability.metrics.WatchGauges;
-import io.acko.adapters.observability.metrics.WorkQueueStats;
 import io.acko.adapters.observability.tracing.TracingConfig;
 import io.acko.adapters.observability.tracing.TracingListener;
 import io.acko.application.port.runtime.CertificateMetrics;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Binds the reconcile listeners and the telemetry endpoint. Requires bindings for {@link
- * HealthCheck}, {@link WatchAges}, {@link ApiRequests}, {@link WorkQueueStats}, {@link
- * BackupCache}, {@link CronCalendar} and {@link LeaderStatus}.
+ * HealthCheck}, {@link WatchAges}, {@link ApiRequests}, a supplier of {@link WorkQueueState},
+ * {@link BackupCache}, {@link CronCalendar} and {@link LeaderStatus}.
  */
 public final class ObservabilityModule extends AbstractModule {
   private final int port;
@@ -85,15 +84,15 @@ public final class ObservabilityModule extends AbstractModule {
       HealthCheck health,
       WatchAges watches,
       ApiRequests requests,
-      WorkQueueStats queue,
+      Supplier<WorkQueueState> queue,
       LeaderStatus leadership,
       MetricsListener metrics,
       BackupCache backups,
       CronCalendar calendar) {
     BackupScheduleGauges.register(registry, metrics::clusters, backups, calendar);
     ProcessGauges.register(registry, queue, leadership, version);
-    WatchGauges.register(registry, watches);
-    RequestCounters.register(registry, requests);
+    ProcessGauges.registerWatches(registry, watches);
+    ProcessGauges.registerRequests(registry, requests);
     return new HttpTelemetryEndpoint(port, registry, health);
   }
 }

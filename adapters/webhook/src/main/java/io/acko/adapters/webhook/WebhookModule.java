@@ -22,7 +22,6 @@ import io.acko.application.port.runtime.CertificateMetrics;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.AdmitResource;
-import java.util.Optional;
 
 /** Binds the admission webhook server and its certificate management. */
 public final class WebhookModule extends AbstractModule {
@@ -81,12 +80,7 @@ public final class WebhookModule extends AbstractModule {
   @Provides
   @Singleton
   static CertificateProvisioner keys(CertificateReloader reloader) {
-    return new CertificateProvisioner() {
-      @Override
-      public Optional<String> provision() {
-        return reloader.reload();
-      }
-    };
+    return reloader::reload;
   }
 
   @Provides

@@ -1,6 +1,7 @@
 package io.acko.application.port.runtime;
 
 import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
 import java.time.Instant;
 
 /** Runs reconciles and timers for the work queue. */
@@ -21,4 +22,16 @@ public interface ReconcileExecutor {
 
   /** Calls {@code wake} at or soon after {@code at}; a later call replaces an earlier one. */
   void wakeAt(Instant at, Runnable wake);
+
+  /**
+   * A snapshot of the work queue.
+   *
+   * @param clusters the number of known clusters
+   * @param waiting the number of reconciles that are due but not started
+   * @param running the number of running reconciles
+   * @param overdue the longest wait of a due reconcile, or zero
+   * @param longest the age of the oldest running reconcile, or zero
+   */
+  record WorkQueueState(
+      int clusters, int waiting, int running, Duration overdue, Duration longest) {}
 }

@@ -9,6 +9,10 @@ import java.util.Optional;
 /** The result of one request to the API server. */
 public sealed interface ApiResponse {
 
+  default boolean isNotFound() {
+    return this instanceof Rejected rejected && rejected.code() == 404;
+  }
+
   /** A 2xx response. The body is the object or a Status. */
   record Accepted(JsonObject body) implements ApiResponse {
     public Optional<ResourceVersion> version() {

@@ -3,8 +3,8 @@ package io.acko.adapters.kubernetes.client;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.ResourceVersion;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -45,12 +45,7 @@ public final class KubernetesFailureMapper {
   /** Sends a write request and maps its response to an outcome. Never throws. */
   public StepOutcome write(Supplier<ApiResponse> request) {
     try {
-      return switch (request.get()) {
-        case ApiResponse.Accepted done ->
-            new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-        case Rejected response -> outcome(response);
-        case ApiResponse.NoResponse unanswered -> outcome(unanswered);
-      };
+      return outcome(request.get());
     } catch (RuntimeException e) {
       return outcome(new ApiResponse.NoResponse(e));
     }
@@ -65,7 +60,16 @@ public final class KubernetesFailureMapper {
         : outcome;
   }
 
-  public StepOutcome outcome(Rejected response) {
+  /** Maps the response to a write. */
+  public StepOutcome outcome(ApiResponse response) {
+    return switch (response) {
+      case ApiResponse.Accepted done -> new StepOutcome.Done(ObservedObject.versionOf(done.body()));
+      case Rejected rejected -> classify(rejected);
+      case ApiResponse.NoResponse(Throwable cause) -> failed(failure(cause));
+    };
+  }
+
+  private static StepOutcome classify(Rejected response) {
     if (DENIED.matcher(response.message()).find()) {
       return rejected(FailureReason.WEBHOOK_DENIED, response);
     }
@@ -81,10 +85,6 @@ public final class KubernetesFailureMapper {
       case 429 -> tooMany(response);
       default -> response.code() >= 500 ? serverError(response) : unexpected(response);
     };
-  }
-
-  public StepOutcome outcome(ApiResponse.NoResponse unanswered) {
-    return failed(failure(unanswered.cause()));
   }
 
   /** Classifies an exception. The request may have been applied. */

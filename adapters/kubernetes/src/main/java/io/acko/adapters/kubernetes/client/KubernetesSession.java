@@ -2,24 +2,13 @@ package io.acko.adapters.kubernetes.client;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** Owns the connections to the API server. */
-public final class KubernetesSession implements AutoCloseable {
-  private final KubernetesClient client;
-  private final KubernetesClient leaseClient;
-
-  public KubernetesSession(KubernetesClient client, KubernetesClient leaseClient) {
-    this.client = client;
-    this.leaseClient = leaseClient;
-  }
-
-  public KubernetesClient client() {
-    return client;
-  }
-
-  /** Returns a separate client, so that Lease renewals do not queue behind lists and watches. */
-  public KubernetesClient leaseClient() {
-    return leaseClient;
-  }
+/**
+ * Owns the connections to the API server.
+ *
+ * @param leaseClient separate, so that Lease renewals do not queue behind lists and watches
+ */
+public record KubernetesSession(KubernetesClient client, KubernetesClient leaseClient)
+    implements AutoCloseable {
 
   /** Returns the namespace of the current kubeconfig context, as kubectl does. */
   public String namespace() {

@@ -18,7 +18,6 @@ import java.util.Set;
  * @param requestTimeout the timeout of all requests except those for the Lease
  * @param requestsInFlight the maximum number of concurrent requests, excluding the Lease and
  *     watches
- * @param fieldManager the field manager name for writes
  * @param version the operator version, for the user agent
  * @param webhook the names of the webhook's objects
  */
@@ -30,11 +29,10 @@ public record KubernetesSettings(
     LeaseSettings lease,
     Duration requestTimeout,
     int requestsInFlight,
-    String fieldManager,
     String version,
     WebhookObjects webhook) {
 
-  /** The default field manager name. */
+  /** The field manager name for writes. */
   public static final String FIELD_MANAGER = "acko";
 
   private static final int DEFAULT_IN_FLIGHT = 64;
@@ -59,7 +57,6 @@ public record KubernetesSettings(
         lease,
         Duration.ofSeconds(10),
         DEFAULT_IN_FLIGHT,
-        FIELD_MANAGER,
         version,
         WebhookObjects.of(lease.namespace(), WebhookObjects.NAME));
   }
@@ -74,7 +71,6 @@ public record KubernetesSettings(
         lease,
         timeout,
         requestsInFlight,
-        fieldManager,
         version,
         webhook);
   }

@@ -7,6 +7,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
+import java.util.List;
 
 /** Sends uncached GET requests and converts errors to messages for the user. */
 public final class UncachedReader {
@@ -46,6 +47,11 @@ public final class UncachedReader {
     };
   }
 
+  /** Reads the items of a list. */
+  public Reading<List<JsonObject>> items(ApiPath path) {
+    return list(path).map(list -> list.list("items").maps());
+  }
+
   /** Reads a list. */
   public Reading<JsonObject> list(ApiPath path) {
     return list(get(path));
@@ -54,9 +60,7 @@ public final class UncachedReader {
   /** Reads a list, which is empty if its CRD is not installed. */
   public Reading<JsonObject> listIfInstalled(ApiPath path) {
     ApiResponse response = get(path);
-    return response instanceof Rejected rejected && rejected.code() == NOT_FOUND
-        ? new Reading.Known<>(JsonObject.EMPTY)
-        : list(response);
+    return response.isNotFound() ? new Reading.Known<>(JsonObject.EMPTY) : list(response);
   }
 
   private Reading<JsonObject> list(ApiResponse response) {

@@ -6,14 +6,13 @@ import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Timestamps;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +38,10 @@ public final class KubernetesClusterReader implements ClusterReader {
     ApiPath path =
         ApiPath.collection(key.namespace(), "v1", "events")
             .with("fieldSelector", "involvedObject.uid=" + uid.text());
-    return switch (reader.list(path)) {
-      case Reading.Known<JsonObject>(JsonObject list) ->
-          new Reading.Known<>(
-              list.list("items").maps().stream()
-                  .map(KubernetesClusterReader::toEvent)
-                  .sorted(Comparator.comparing(event -> event.at().orElse(Instant.EPOCH)))
-                  .toList());
-      case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
-    };
+    Comparator<Event> byTime = Comparator.comparing(event -> event.at().orElse(Instant.EPOCH));
+    return reader
+        .items(path)
+        .map(all -> all.stream().map(KubernetesClusterReader::toEvent).sorted(byTime).toList());
   }
 
   @Override
@@ -55,17 +49,16 @@ public final class KubernetesClusterReader implements ClusterReader {
     ApiPath path =
         ApiPath.collection(key.namespace(), "v1", ObjectKind.POD.plural())
             .with("labelSelector", new ObjectNames(key).selectorText());
-    return switch (reader.list(path)) {
-      case Reading.Known<JsonObject>(JsonObject list) -> {
-        Map<String, String> nodes = new TreeMap<>();
-        for (JsonObject pod : list.list("items").maps()) {
-          pod.text("spec", "nodeName")
-              .ifPresent(node -> nodes.put(pod.text("metadata", "name").orElse(""), node));
-        }
-        yield new Reading.Known<>(nodes);
-      }
-      case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
-    };
+    return reader.items(path).map(KubernetesClusterReader::nodesOf);
+  }
+
+  private static Map<String, String> nodesOf(List<JsonObject> pods) {
+    Map<String, String> nodes = new TreeMap<>();
+    for (JsonObject pod : pods) {
+      pod.text("spec", "nodeName")
+          .ifPresent(node -> nodes.put(pod.text("metadata", "name").orElse(""), node));
+    }
+    return nodes;
   }
 
   @Override
@@ -89,15 +82,7 @@ public final class KubernetesClusterReader implements ClusterReader {
                 event.text("eventTime"),
                 event.text("metadata", "creationTimestamp"))
             .flatMap(Optional::stream)
-            .flatMap(text -> time(text).stream())
+            .flatMap(text -> Timestamps.parse(text).stream())
             .findFirst());
-  }
-
-  private static Optional<Instant> time(String text) {
-    try {
-      return Optional.of(OffsetDateTime.parse(text).toInstant());
-    } catch (DateTimeParseException noTime) {
-      return Optional.empty();
-    }
   }
 }

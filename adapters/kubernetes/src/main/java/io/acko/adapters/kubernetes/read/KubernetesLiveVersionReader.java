@@ -1,14 +1,14 @@
 package io.acko.adapters.kubernetes.read;
 
 import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
-import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
@@ -19,15 +19,14 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Reads without a {@code resourceVersion} parameter, so that the API server returns the most recent
  * data.
  */
 public final class KubernetesLiveVersionReader implements LiveVersionReader {
-  private static final int NOT_FOUND = 404;
 
   /** The label selector that the informers use. */
   private static final String APPLICATION_SELECTOR =
@@ -44,85 +43,65 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
   @Override
   public Result read(ClusterKey key, ObservedResourceVersions seen) {
     try {
-      return switch (api.get(ApiPath.of(key))) {
-        case Accepted(JsonObject cluster) ->
-            listed(
-                named(key, ObjectKind.POD),
-                pods -> withStatefulSets(key, seen, sets -> stored(key, cluster, sets, pods)));
-        case Rejected gone when gone.code() == NOT_FOUND -> new Read(ObservedResourceVersions.NONE);
-        case Rejected rejected -> failed(mapper.outcome(rejected));
-        case NoResponse unanswered -> failed(mapper.outcome(unanswered));
-      };
+      return new Read(
+          get(ApiPath.of(key))
+              .map(cluster -> versions(key, cluster, seen))
+              .orElse(ObservedResourceVersions.NONE));
+    } catch (ReadFailedException e) {
+      return new Failed(e.failure);
     } catch (RuntimeException e) {
       return new Failed(mapper.failure(e));
     }
   }
 
-  private Result withStatefulSets(
-      ClusterKey key, ObservedResourceVersions seen, Function<List<JsonObject>, Result> then) {
-    List<ObjectRef> known =
-        seen.all().keySet().stream().filter(ref -> ref.kind() == ObjectKind.STATEFUL_SET).toList();
-    return listed(
-        named(key, ObjectKind.STATEFUL_SET), sets -> withRelabeled(key, known, sets, then));
+  private ObservedResourceVersions versions(
+      ClusterKey key, JsonObject cluster, ObservedResourceVersions seen) {
+    ObjectNames names = new ObjectNames(key);
+    List<JsonObject> pods = list(key, ObjectKind.POD);
+    List<JsonObject> sets = statefulSets(key, seen);
+    List<JsonObject> own = new ArrayList<>(ownedBy(List.of(cluster), sets));
+    sets.stream().filter(set -> names.isAdoptable(ObjectKind.STATEFUL_SET, set)).forEach(own::add);
+    TreeMap<ObjectRef, ResourceVersion> all = new TreeMap<>();
+    all.put(names.self(), ObservedObject.versionOf(cluster));
+    own.forEach(set -> all.put(ref(ObjectKind.STATEFUL_SET, set), ObservedObject.versionOf(set)));
+    ownedBy(own, pods)
+        .forEach(pod -> all.put(ref(ObjectKind.POD, pod), ObservedObject.versionOf(pod)));
+    for (JsonObject pvc : list(key, ObjectKind.PERSISTENT_VOLUME_CLAIM)) {
+      all.put(ref(ObjectKind.PERSISTENT_VOLUME_CLAIM, pvc), ObservedObject.versionOf(pvc));
+    }
+    return new ObservedResourceVersions(all);
   }
 
   /** Reads by name any StatefulSet whose label was changed. It still belongs to the cluster. */
-  private Result withRelabeled(
-      ClusterKey key,
-      List<ObjectRef> known,
-      List<JsonObject> sets,
-      Function<List<JsonObject>, Result> then) {
-    List<JsonObject> all = new ArrayList<>(sets);
-    for (ObjectRef ref : known) {
-      if (sets.stream().noneMatch(set -> ref(ref.kind(), set).equals(ref))) {
-        switch (api.get(ApiPath.of(key, ref))) {
-          case Accepted(JsonObject set) -> all.add(set);
-          case Rejected gone when gone.code() == NOT_FOUND -> {}
-          case Rejected rejected -> {
-            return failed(mapper.outcome(rejected));
-          }
-          case NoResponse unanswered -> {
-            return failed(mapper.outcome(unanswered));
-          }
-        }
+  private List<JsonObject> statefulSets(ClusterKey key, ObservedResourceVersions seen) {
+    ObjectKind kind = ObjectKind.STATEFUL_SET;
+    List<JsonObject> sets = new ArrayList<>(list(key, kind));
+    for (ObjectRef ref : seen.all().keySet()) {
+      if (ref.kind() == kind && sets.stream().noneMatch(set -> ref(kind, set).equals(ref))) {
+        get(ApiPath.of(key, ref)).ifPresent(sets::add);
       }
     }
-    return then.apply(all);
+    return sets;
   }
 
-  private Result stored(
-      ClusterKey key, JsonObject cluster, List<JsonObject> sets, List<JsonObject> pods) {
-    List<JsonObject> own = new ArrayList<>(ownedBy(List.of(cluster), sets));
-    sets.stream()
-        .filter(set -> new ObjectNames(key).isAdoptable(ObjectKind.STATEFUL_SET, set))
-        .forEach(own::add);
-    TreeMap<ObjectRef, ResourceVersion> versions = new TreeMap<>();
-    versions.put(new ObjectNames(key).self(), version(cluster));
-    own.forEach(set -> versions.put(ref(ObjectKind.STATEFUL_SET, set), version(set)));
-    ownedBy(own, pods).forEach(pod -> versions.put(ref(ObjectKind.POD, pod), version(pod)));
-    return withPvcs(key, versions);
+  private Optional<JsonObject> get(ApiPath path) {
+    ApiResponse response = api.get(path);
+    return response.isNotFound() ? Optional.empty() : Optional.of(body(response));
   }
 
-  private Result withPvcs(ClusterKey key, TreeMap<ObjectRef, ResourceVersion> versions) {
-    ObjectKind kind = ObjectKind.PERSISTENT_VOLUME_CLAIM;
-    return listed(
-        named(key, kind),
-        pvcs -> {
-          pvcs.forEach(pvc -> versions.put(ref(kind, pvc), version(pvc)));
-          return new Read(new ObservedResourceVersions(versions));
-        });
+  private List<JsonObject> list(ClusterKey key, ObjectKind kind) {
+    return body(api.get(named(key, kind))).list("items").maps();
   }
 
-  private Result listed(ApiPath path, Function<List<JsonObject>, Result> then) {
-    return switch (api.get(path)) {
-      case Accepted(JsonObject list) -> then.apply(list.list("items").maps());
-      case Rejected rejected -> failed(mapper.outcome(rejected));
-      case NoResponse unanswered -> failed(mapper.outcome(unanswered));
-    };
+  private JsonObject body(ApiResponse response) {
+    if (response instanceof Accepted(JsonObject body)) {
+      return body;
+    }
+    throw new ReadFailedException(mapper.outcome(response));
   }
 
   private static List<JsonObject> ownedBy(List<JsonObject> owners, List<JsonObject> items) {
-    List<Uid> uids = owners.stream().map(KubernetesLiveVersionReader::uid).toList();
+    List<Uid> uids = owners.stream().map(ObservedObject::uidOf).toList();
     return items.stream()
         .filter(item -> ControllingOwner.uid(item).filter(uids::contains).isPresent())
         .toList();
@@ -138,25 +117,20 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
         .with("labelSelector", selector);
   }
 
-  private static Result failed(StepOutcome outcome) {
-    return new Failed(
-        outcome instanceof StepOutcome.Failed(Failure failure)
-            ? failure
-            : new Failure.Unexpected("the cached state could not be verified: " + outcome));
-  }
-
   private static ObjectRef ref(ObjectKind kind, JsonObject object) {
     return new ObjectRef(kind, object.text("metadata", "name").orElse(""));
   }
 
-  private static Uid uid(JsonObject object) {
-    return new Uid(object.text("metadata", "uid").orElse(""));
-  }
+  /** Ends a read at its first failed request. */
+  private static final class ReadFailedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final transient Failure failure;
 
-  private static ResourceVersion version(JsonObject object) {
-    return object
-        .text("metadata", "resourceVersion")
-        .map(ResourceVersion::new)
-        .orElse(ResourceVersion.ZERO);
+    ReadFailedException(StepOutcome outcome) {
+      failure =
+          outcome instanceof StepOutcome.Failed(Failure cause)
+              ? cause
+              : new Failure.Unexpected("the cached state could not be verified: " + outcome);
+    }
   }
 }

@@ -14,12 +14,10 @@ import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
-import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,9 +125,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     ApiPath path =
         ApiPath.collection(cluster.namespace(), "v1", "events")
             .with("fieldSelector", "involvedObject.uid=" + object.text());
-    return reader
-        .list(path)
-        .map(list -> list.list("items").maps().stream().map(ObservedEvent::of).toList());
+    return reader.items(path).map(all -> all.stream().map(ObservedEvent::of).toList());
   }
 
   private synchronized Reading<List<KubernetesNodeAddresses>> nodeAddresses() {
@@ -145,7 +141,8 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     try {
       return switch (api.get(ApiPath.of(cluster, ref))) {
         case Accepted(JsonObject body) ->
-            new ObjectLookup.Found(object(ref, UncachedReader.stripped(body)));
+            new ObjectLookup.Found(
+                ListingClusterObserver.object(ref.kind(), UncachedReader.stripped(body)));
         case Rejected rejected when rejected.code() == NOT_FOUND ->
             rejected.isStatus() && rejected.status().text("details", "name").isPresent()
                 ? new ObjectLookup.Absent()
@@ -156,18 +153,6 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     } catch (RuntimeException e) {
       return new ObjectLookup.Failed(String.valueOf(e));
     }
-  }
-
-  private static ObservedObject object(ObjectRef ref, JsonObject body) {
-    return new ObservedObject(
-        ref,
-        new Uid(body.text("metadata", "uid").orElse("")),
-        body.text("metadata", "resourceVersion")
-            .map(ResourceVersion::new)
-            .orElse(ResourceVersion.ZERO),
-        ControllingOwner.uid(body),
-        body.text("metadata", "deletionTimestamp").isPresent(),
-        body);
   }
 
   private Reading<List<JsonObject>> listNodesThrottled() {
@@ -217,10 +202,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
 
   private static boolean isSchedulable(JsonObject node) {
     boolean cordoned = node.text("spec", "unschedulable").equals(Optional.of("true"));
-    return !cordoned
-        && node.map("status").list("conditions").maps().stream()
-            .filter(condition -> condition.text("type").equals(Optional.of("Ready")))
-            .anyMatch(condition -> condition.text("status").equals(Optional.of("True")));
+    return !cordoned && KubernetesNodeHealth.read(node).state() == KubernetesNodeHealth.State.READY;
   }
 
   private Reading<NodeAffinityMatcher> affinity(String volume) {

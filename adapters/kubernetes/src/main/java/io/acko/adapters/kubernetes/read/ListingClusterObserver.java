@@ -93,7 +93,7 @@ public final class ListingClusterObserver implements ClusterObserver {
     SortedMap<ObjectRef, ObservedObject> objects = new TreeMap<>();
     Map<ObjectKind, ResourceVersion> seenUpTo = new EnumMap<>(ObjectKind.class);
     for (ObjectKind kind : ObjectKind.watched()) {
-      seenUpTo.put(kind, version(lists.getOrDefault(kind, JsonObject.EMPTY)));
+      seenUpTo.put(kind, ObservedObject.versionOf(lists.getOrDefault(kind, JsonObject.EMPTY)));
       for (JsonObject item : items(lists, kind)) {
         if (kind != ObjectKind.POD && belongs(kind, item, resource)) {
           ObservedObject object = object(kind, item);
@@ -156,20 +156,13 @@ public final class ListingClusterObserver implements ClusterObserver {
         .toList();
   }
 
-  private static ObservedObject object(ObjectKind kind, JsonObject item) {
+  static ObservedObject object(ObjectKind kind, JsonObject item) {
     return new ObservedObject(
         new ObjectRef(kind, item.text("metadata", "name").orElse("")),
-        new Uid(item.text("metadata", "uid").orElse("")),
-        version(item),
+        ObservedObject.uidOf(item),
+        ObservedObject.versionOf(item),
         ControllingOwner.uid(item),
         item.text("metadata", "deletionTimestamp").isPresent(),
         item);
-  }
-
-  private static ResourceVersion version(JsonObject object) {
-    return object
-        .text("metadata", "resourceVersion")
-        .map(ResourceVersion::new)
-        .orElse(ResourceVersion.ZERO);
   }
 }

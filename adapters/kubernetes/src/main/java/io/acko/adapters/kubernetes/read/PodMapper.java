@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.read;
 
+import io.acko.domain.json.Timestamps;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.Ipv4;
 import io.acko.domain.observation.ObservedPod;
@@ -20,8 +21,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -247,10 +246,6 @@ public final class PodMapper {
   }
 
   public static Optional<Instant> time(String text) {
-    try {
-      return Optional.ofNullable(text).map(OffsetDateTime::parse).map(OffsetDateTime::toInstant);
-    } catch (DateTimeParseException noTime) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(text).flatMap(Timestamps::parse);
   }
 }

@@ -16,8 +16,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -60,7 +58,7 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
   private static Keys keys(JsonObject secret) {
     SortedMap<String, String> entries = new TreeMap<>();
     secret.map("data").texts().forEach((name, text) -> entries.put(name, decoded(text)));
-    return new Keys(entries, Optional.of(seen(secret)));
+    return new Keys(entries, Optional.of(WritePrecondition.of(secret)));
   }
 
   @Override
@@ -111,7 +109,7 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
             .anyMatch(key -> key.startsWith("cert-manager.io/inject-"));
     return new Registration(
         name,
-        seen(object),
+        WritePrecondition.of(object),
         injected,
         object.list("webhooks").maps().stream()
             .map(webhook -> decoded(webhook.text("clientConfig", "caBundle").orElse("")))
@@ -152,18 +150,9 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
 
   /** The name determines whether the configuration is mutating or validating. */
   private ApiPath configuration(String name) {
-    return new ApiPath(
-            "/apis/admissionregistration.k8s.io/v1/"
-                + (name.equals(names.mutating())
-                    ? "mutatingwebhookconfigurations"
-                    : "validatingwebhookconfigurations"))
-        .below(name);
-  }
-
-  private static WritePrecondition seen(JsonObject object) {
-    return new WritePrecondition(
-        new Uid(object.text("metadata", "uid").orElse("")),
-        new ResourceVersion(object.text("metadata", "resourceVersion").orElse("")));
+    String type = name.equals(names.mutating()) ? "mutating" : "validating";
+    return ApiPath.clusterScoped(
+        "admissionregistration.k8s.io/v1", type + "webhookconfigurations", name);
   }
 
   private static String encoded(String text) {

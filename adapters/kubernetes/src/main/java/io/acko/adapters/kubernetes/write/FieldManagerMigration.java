@@ -5,8 +5,6 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.spec.ResourceVersion;
-import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,11 +20,11 @@ final class FieldManagerMigration {
   /** ACKO's field manager name, which defaults to the name of its binary. */
   private static final JsonValue ACKO_MANAGER = JsonValue.of("manager");
 
-  private final JsonObject metadata;
+  private final JsonObject object;
   private final JsonValue manager;
 
   FieldManagerMigration(JsonObject object, String fieldManager) {
-    this.metadata = object.map("metadata");
+    this.object = object;
     this.manager = JsonValue.of(fieldManager);
   }
 
@@ -36,7 +34,7 @@ final class FieldManagerMigration {
     return ackoEntries.isEmpty() || entries().anyMatch(this::isOwn)
         ? Optional.empty()
         : Optional.of(
-            GuardedJsonPatch.ofVersion(seen())
+            GuardedJsonPatch.ofVersion(WritePrecondition.of(object))
                 .add("/metadata/managedFields", migrated(ackoEntries))
                 .build());
   }
@@ -57,7 +55,7 @@ final class FieldManagerMigration {
   }
 
   private Stream<JsonObject> entries() {
-    return metadata.list("managedFields").maps().stream();
+    return object.map("metadata").list("managedFields").maps().stream();
   }
 
   private static boolean isAckoEntry(JsonObject entry) {
@@ -69,11 +67,5 @@ final class FieldManagerMigration {
   private boolean isOwn(JsonObject entry) {
     return entry.get("manager").equals(Optional.of(manager))
         && entry.text("operation").equals(Optional.of("Apply"));
-  }
-
-  private WritePrecondition seen() {
-    return new WritePrecondition(
-        new Uid(metadata.text("uid").orElse("")),
-        metadata.text("resourceVersion").map(ResourceVersion::new).orElse(ResourceVersion.ZERO));
   }
 }

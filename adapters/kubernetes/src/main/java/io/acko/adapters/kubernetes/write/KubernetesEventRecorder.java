@@ -56,7 +56,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
         ObjectKind.AEROSPIKE_CLUSTER,
         about.key().namespace(),
         about.key().name(),
-        new WritePrecondition(about.uid(), about.version()),
+        WritePrecondition.of(about),
         clusterEvent);
   }
 

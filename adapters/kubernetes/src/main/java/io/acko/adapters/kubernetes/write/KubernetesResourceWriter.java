@@ -26,7 +26,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
-import io.fabric8.kubernetes.api.model.PreconditionsBuilder;
+import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import java.util.Map;
@@ -66,12 +66,10 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         case WriteStep.Delete(var target, var seen, _) ->
             remove(ApiPath.of(owner.key(), target), seen, deleteOptions(seen));
         case WriteStep.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
-        case WriteStep.RecordConfigHash recordConfigHash ->
-            recordConfigHash(owner, recordConfigHash);
+        case WriteStep.RecordConfigHash hash -> recordConfigHash(owner, hash);
         case WriteStep.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
-        case WriteStep.SetReadinessGate setReadinessGate ->
-            setReadinessGate(owner, setReadinessGate);
+        case WriteStep.SetReadinessGate gate -> setReadinessGate(owner, gate);
         case WriteStep.RestartPod(var pod, var seen, _, WriteStep.RemovalMethod method) ->
             switch (method) {
               case EVICT -> evict(owner, pod, seen);
@@ -112,9 +110,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     ApiPath path = path(owner, step);
     Optional<StepOutcome> migrationError =
         handover(path)
-            .map(patch -> written(api.patch(path, ContentType.JSON_PATCH, patch)))
+            .map(patch -> mapper.outcome(api.patch(path, ContentType.JSON_PATCH, patch)))
             .filter(outcome -> !(outcome instanceof StepOutcome.Done));
-    return migrationError.orElseGet(() -> written(patchExisting(path, body, expected)));
+    return migrationError.orElseGet(() -> mapper.outcome(patchExisting(path, body, expected)));
   }
 
   /** Returns the managed fields patch for an object that ACKO created. */
@@ -140,7 +138,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     ApiResponse answer = patchMissing(path(owner, step), body);
     return answer instanceof Rejected conflict && conflict.code() == 409
         ? classifyCollision(owner, step, conflict)
-        : written(answer);
+        : mapper.outcome(answer);
   }
 
   /** Classifies a name collision: a conflict for this cluster's own object, else a failure. */
@@ -176,21 +174,13 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   /** Restores only the label that the informers select. The next reconcile then sees the object. */
   private StepOutcome restoreLabel(ClusterResource owner, WriteStep step, JsonObject existing) {
     JsonObject label = JsonObject.ofTexts(Map.of(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION));
-    JsonObject metadata =
-        JsonObject.build()
-            .put("uid", existing.at("metadata", "uid"))
-            .put("resourceVersion", existing.at("metadata", "resourceVersion"))
-            .put("labels", label)
-            .build();
+    JsonObject metadata = preconditions(WritePrecondition.of(existing)).with("labels", label);
     ApiResponse answer =
-        api.patch(
-            path(owner, step),
-            ContentType.MERGE_PATCH,
-            JsonObject.build().put("metadata", metadata).build());
+        api.patch(path(owner, step), ContentType.MERGE_PATCH, JsonObject.of("metadata", metadata));
     return answer instanceof Accepted
         ? new StepOutcome.Conflict(
             step.target() + " was missing its application label, which is now restored")
-        : written(answer);
+        : mapper.outcome(answer);
   }
 
   private StepOutcome patchMetadata(
@@ -201,9 +191,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     }
     ApiPath path = ApiPath.of(owner.key()).with("fieldManager", fieldManager);
     ApiResponse answer = api.patch(path, ContentType.JSON_PATCH, patch.get());
-    return answer instanceof Rejected gone && gone.code() == 404
+    return answer.isNotFound()
         ? new StepOutcome.Conflict(owner.key() + " is gone")
-        : written(answer);
+        : mapper.outcome(answer);
   }
 
   private StepOutcome remove(ApiPath path, WritePrecondition seen, DeleteOptionsBuilder builder) {
@@ -218,26 +208,20 @@ public final class KubernetesResourceWriter implements ResourceWriter {
 
   private StepOutcome scale(
       ClusterResource owner, WriteStep step, int replicas, WritePrecondition seen) {
-    return merge(
-        owner,
-        step,
-        JsonObject.build()
-            .put("metadata", preconditions(seen))
-            .put("spec", JsonObject.build().put("replicas", replicas).build())
-            .build());
+    JsonObject spec = JsonObject.of("replicas", JsonValue.of(replicas));
+    return merge(owner, step, JsonObject.of("metadata", preconditions(seen)).with("spec", spec));
   }
 
-  private StepOutcome recordConfigHash(
-      ClusterResource owner, WriteStep.RecordConfigHash recordConfigHash) {
+  private StepOutcome recordConfigHash(ClusterResource owner, WriteStep.RecordConfigHash hash) {
     return annotate(
         owner,
-        recordConfigHash,
+        hash,
         Map.of(
             ObjectNames.CONFIG_HASH,
-            recordConfigHash.configHash(),
+            hash.configHash(),
             ObjectNames.DYNAMIC_CONFIG_RUN_ID,
-            recordConfigHash.containerRunId()),
-        recordConfigHash.precondition());
+            hash.containerRunId()),
+        hash.precondition());
   }
 
   private StepOutcome annotate(
@@ -252,33 +236,23 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   /**
    * Patches one pod condition and keeps the kubelet's. The status subresource accepts annotations.
    */
-  private StepOutcome setReadinessGate(
-      ClusterResource owner, WriteStep.SetReadinessGate setReadinessGate) {
+  private StepOutcome setReadinessGate(ClusterResource owner, WriteStep.SetReadinessGate gate) {
     JsonObject condition =
         JsonObject.build()
             .put("type", ObjectNames.READINESS_GATE)
-            .put("status", setReadinessGate.satisfied() ? "True" : "False")
-            .put("reason", setReadinessGate.reason())
-            .put("message", setReadinessGate.message())
-            .put("lastTransitionTime", setReadinessGate.at().toString())
+            .put("status", gate.satisfied() ? "True" : "False")
+            .put("reason", gate.reason())
+            .put("message", gate.message())
+            .put("lastTransitionTime", gate.at().toString())
             .build();
+    JsonObject state = JsonObject.of(ObjectNames.READINESS_GATE_STATE, gate.state());
     JsonObject patch =
-        JsonObject.build()
-            .put(
-                "metadata",
-                JsonObject.build()
-                    .put("uid", setReadinessGate.uid().text())
-                    .put(
-                        "annotations",
-                        JsonObject.of(ObjectNames.READINESS_GATE_STATE, setReadinessGate.state()))
-                    .build())
-            .put("status", JsonObject.build().put("conditions", JsonArray.of(condition)).build())
-            .build();
+        JsonObject.of(
+                "metadata", JsonObject.of("uid", gate.uid().text()).with("annotations", state))
+            .with("status", JsonObject.of("conditions", JsonArray.of(condition)));
     ApiPath path =
-        ApiPath.pod(owner.key(), setReadinessGate.pod())
-            .below("status")
-            .with("fieldManager", fieldManager);
-    return unlessGone(setReadinessGate, api.patch(path, ContentType.STRATEGIC_PATCH, patch));
+        ApiPath.pod(owner.key(), gate.pod()).below("status").with("fieldManager", fieldManager);
+    return unlessGone(gate, api.patch(path, ContentType.STRATEGIC_PATCH, patch));
   }
 
   /** Returns the metadata that makes a merge patch conditional. */
@@ -294,9 +268,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   private StepOutcome unlessGone(WriteStep step, ApiResponse answer) {
-    return answer instanceof Rejected gone && gone.code() == 404
+    return answer.isNotFound()
         ? new StepOutcome.Conflict(step.target() + " is gone")
-        : written(answer);
+        : mapper.outcome(answer);
   }
 
   /** A pod that is already gone is a conflict, because something else deleted it. */
@@ -335,14 +309,6 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : seen.version();
   }
 
-  private StepOutcome written(ApiResponse answer) {
-    return switch (answer) {
-      case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-      case Rejected rejected -> mapper.outcome(rejected);
-      case NoResponse unanswered -> mapper.outcome(unanswered);
-    };
-  }
-
   private ApiPath path(ClusterResource owner, WriteStep step) {
     return ApiPath.of(owner.key(), step.target()).with("fieldManager", fieldManager);
   }
@@ -359,10 +325,6 @@ public final class KubernetesResourceWriter implements ResourceWriter {
 
   private static DeleteOptionsBuilder deleteOptions(WritePrecondition seen) {
     return new DeleteOptionsBuilder()
-        .withPreconditions(
-            new PreconditionsBuilder()
-                .withUid(seen.uid().text())
-                .withResourceVersion(seen.version().text())
-                .build());
+        .withPreconditions(new Preconditions(seen.version().text(), seen.uid().text()));
   }
 }

@@ -5,7 +5,6 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
-import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.adapters.kubernetes.client.GuardedJsonPatch;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -54,21 +53,15 @@ public final class KubernetesStatusWriter implements StatusWriter {
     try {
       ApiPath path = resource.below("status").with("fieldManager", fieldManager);
       JsonArray patch = GuardedJsonPatch.ofVersion(seen).add("/status", status.get()).build();
-      return outcome(
-          name, seen.version(), api.patch(path, RestClient.ContentType.JSON_PATCH, patch));
+      ApiResponse answer = api.patch(path, RestClient.ContentType.JSON_PATCH, patch);
+      if (answer instanceof Accepted same && same.version().equals(Optional.of(seen.version()))) {
+        return new StepOutcome.Unchanged();
+      }
+      return answer.isNotFound()
+          ? new StepOutcome.Conflict(name + " is gone")
+          : mapper.outcome(answer);
     } catch (RuntimeException e) {
       return mapper.outcome(new NoResponse(e));
     }
-  }
-
-  private StepOutcome outcome(String name, ResourceVersion seen, ApiResponse answer) {
-    return switch (answer) {
-      case Accepted same when same.version().equals(Optional.of(seen)) ->
-          new StepOutcome.Unchanged();
-      case Accepted done -> new StepOutcome.Done(done.version().orElse(ResourceVersion.ZERO));
-      case Rejected gone when gone.code() == 404 -> new StepOutcome.Conflict(name + " is gone");
-      case Rejected rejected -> mapper.outcome(rejected);
-      case NoResponse unanswered -> mapper.outcome(unanswered);
-    };
   }
 }

@@ -126,7 +126,7 @@ class ConcurrencyLimiterTest {
     Manifest manifest =
         new Manifest(new ObjectRef(ObjectKind.SERVICE, "deposing"), JsonObject.EMPTY);
 
-    KubernetesModule.writer(api, new KubernetesFailureMapper(), settings)
+    KubernetesModule.writer(api, new KubernetesFailureMapper())
         .write(
             new ConversionCache().cluster(owner),
             new WriteStep.Apply(manifest, Optional.of(new Uid("u"))));

@@ -12,12 +12,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 
 /** ACKO's counters of restarts, configuration updates, deferrals and errors. */
-final class ActionCounters {
-  private final ClusterSeries series;
-
-  ActionCounters(ClusterSeries series) {
-    this.series = series;
-  }
+record ActionCounters(ClusterSeries series) {
 
   /** Initializes the counters to 0, so that {@code increase()} sees the first increment. */
   void initialize(ClusterKey key) {

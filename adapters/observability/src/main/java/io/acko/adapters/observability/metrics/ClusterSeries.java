@@ -2,23 +2,19 @@ package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.spec.ClusterKey;
 import io.prometheus.metrics.core.datapoints.DataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.StatefulMetric;
-import java.util.EnumMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Holds all per-cluster series, so that they can be removed with the cluster. */
 final class ClusterSeries {
-  private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
-  private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
-  private final Map<Metric, Histogram> histograms = new EnumMap<>(Metric.class);
+  private final Meters meters;
 
   /** The series of each cluster, so that removing them needs no scan of all clusters' series. */
   private final Map<ClusterKey, Set<Series>> byCluster = new ConcurrentHashMap<>();
@@ -26,39 +22,37 @@ final class ClusterSeries {
   private record Series(StatefulMetric<?, ?> metric, List<String> labels) {}
 
   ClusterSeries(Meters meters) {
-    for (Metric metric : Metric.values()) {
-      if (metric.scope() == Metric.Scope.CLUSTER) {
-        switch (metric.kind()) {
-          case COUNTER -> counters.put(metric, meters.counter(metric));
-          case GAUGE -> gauges.put(metric, meters.gauge(metric));
-          case HISTOGRAM -> histograms.put(metric, meters.histogram(metric));
-        }
-      }
-    }
+    this.meters = meters;
   }
 
   /** Increments a counter. An amount of 0 only creates the series. */
   void count(Metric metric, ClusterKey key, double amount, String... labels) {
-    series(of(counters, metric), key, labels).inc(amount);
+    series(meters.counter(metric), key, labels).inc(amount);
   }
 
   void set(Metric metric, ClusterKey key, double value, String... labels) {
-    series(of(gauges, metric), key, labels).set(value);
+    series(meters.gauge(metric), key, labels).set(value);
+  }
+
+  /** Sets a gauge to a Unix time, or removes it if there is none. */
+  void setTime(Metric metric, ClusterKey key, Optional<Instant> time) {
+    time.ifPresentOrElse(
+        at -> set(metric, key, (double) at.getEpochSecond()), () -> remove(metric, key));
   }
 
   void observe(Metric metric, ClusterKey key, double value) {
-    series(of(histograms, metric), key).observe(value);
+    series(meters.histogram(metric), key).observe(value);
   }
 
   void remove(Metric metric, ClusterKey key, String... labels) {
-    of(gauges, metric).remove(values(key, labels));
+    meters.gauge(metric).remove(values(key, labels));
   }
 
   /** Sets the series of a gauge by their labels, and removes the cluster's others. */
   void setAll(Metric metric, ClusterKey key, Map<List<String>, Double> values) {
     Set<Series> known = byCluster.computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet());
     for (Series old : List.copyOf(known)) {
-      if (old.metric().equals(of(gauges, metric)) && !values.containsKey(old.labels())) {
+      if (old.metric().equals(meters.gauge(metric)) && !values.containsKey(old.labels())) {
         remove(metric, key, old.labels().toArray(String[]::new));
         known.remove(old);
       }
@@ -78,15 +72,6 @@ final class ClusterSeries {
         .computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet())
         .add(new Series(metric, List.of(labels)));
     return metric.labelValues(values(key, labels));
-  }
-
-  private static <T> T of(Map<Metric, T> metrics, Metric metric) {
-    T found = metrics.get(metric);
-    if (found == null) {
-      throw new IllegalArgumentException(
-          metric + " has a different type or is not a per-cluster metric");
-    }
-    return found;
   }
 
   private static String[] values(ClusterKey key, String... labels) {

@@ -5,76 +5,69 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.core.metrics.MetricWithFixedMetadata;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Registers {@link Metric} definitions with Prometheus. */
-record Meters(PrometheusRegistry registry) {
-  private static final String TOTAL = "_total";
+/** Registers each {@link Metric} with Prometheus when it is first used. */
+final class Meters {
   private static final double FIRST_BUCKET = 0.1;
   private static final double FIRST_PAUSE_BUCKET = 60;
   private static final int BUCKETS = 10;
 
+  private final PrometheusRegistry registry;
+  private final Map<Metric, MetricWithFixedMetadata> registered = new ConcurrentHashMap<>();
+
+  Meters(PrometheusRegistry registry) {
+    this.registry = registry;
+  }
+
   Counter counter(Metric metric) {
-    return Counter.builder()
-        .name(baseName(metric))
-        .help(metric.help())
-        .labelNames(labels(metric))
-        .withoutExemplars()
-        .register(registry);
+    return (Counter) registered.computeIfAbsent(metric, this::create);
   }
 
   Gauge gauge(Metric metric) {
-    return Gauge.builder()
-        .name(metric.text())
-        .help(metric.help())
-        .labelNames(labels(metric))
-        .withoutExemplars()
-        .register(registry);
+    return (Gauge) registered.computeIfAbsent(metric, this::create);
   }
 
-  /**
-   * Registers a histogram with ten doubling buckets, from 0.1 s as in ACKO (from 60 s for pauses).
-   */
   Histogram histogram(Metric metric) {
-    return Histogram.builder()
-        .name(metric.text())
-        .help(metric.help())
-        .labelNames(labels(metric))
-        .classicExponentialUpperBounds(
-            metric == Metric.PAUSED_DURATION ? FIRST_PAUSE_BUCKET : FIRST_BUCKET, 2, BUCKETS)
-        .classicOnly()
-        .withoutExemplars()
-        .register(registry);
+    return (Histogram) registered.computeIfAbsent(metric, this::create);
   }
 
-  /** Registers a gauge that is computed at every scrape. */
+  /** Registers a gauge that is read at every scrape. */
   void gaugeWithCallback(Metric metric, Consumer<GaugeWithCallback.Callback> values) {
-    GaugeWithCallback.builder()
-        .name(metric.text())
-        .help(metric.help())
-        .labelNames(labels(metric))
-        .callback(values)
-        .register(registry);
+    register(metric, GaugeWithCallback.builder().callback(values));
   }
 
   /** Registers a counter that is read at every scrape. */
   void counterWithCallback(Metric metric, Consumer<CounterWithCallback.Callback> values) {
-    CounterWithCallback.builder()
-        .name(baseName(metric))
+    register(metric, CounterWithCallback.builder().callback(values));
+  }
+
+  private MetricWithFixedMetadata create(Metric metric) {
+    double first = metric == Metric.PAUSED_DURATION ? FIRST_PAUSE_BUCKET : FIRST_BUCKET;
+    return switch (metric.kind()) {
+      case COUNTER -> register(metric, Counter.builder().withoutExemplars());
+      case GAUGE -> register(metric, Gauge.builder().withoutExemplars());
+      case HISTOGRAM ->
+          register(
+              metric,
+              Histogram.builder()
+                  .classicExponentialUpperBounds(first, 2, BUCKETS)
+                  .classicOnly()
+                  .withoutExemplars());
+    };
+  }
+
+  /** The library appends {@code _total} to the name of a counter. */
+  private MetricWithFixedMetadata register(
+      Metric metric, MetricWithFixedMetadata.Builder<?, ?> builder) {
+    return builder
+        .name(metric.text().replaceFirst("_total$", ""))
         .help(metric.help())
-        .labelNames(labels(metric))
-        .callback(values)
+        .labelNames(metric.labels().toArray(String[]::new))
         .register(registry);
-  }
-
-  private static String[] labels(Metric metric) {
-    return metric.labels().toArray(String[]::new);
-  }
-
-  /** The library appends {@code _total} itself. */
-  private static String baseName(Metric metric) {
-    String text = metric.text();
-    return text.endsWith(TOTAL) ? text.substring(0, text.length() - TOTAL.length()) : text;
   }
 }

@@ -12,71 +12,54 @@ import java.util.stream.Stream;
 enum Metric {
   PHASE(
       Kind.GAUGE,
-      Origin.ACKO,
       "acko_cluster_phase",
       "Cluster phase: 0 unknown, 1 InProgress, 2 Completed, 3 Error, 4 ScalingUp, 5"
           + " ScalingDown, 6 WaitingForMigration, 7 RollingRestart, 9 Paused, 10 "
           + "Deleting, 11 BackoffActive, 12 ConfigDegraded, 13 Hibernated"),
-  READY_PODS(Kind.GAUGE, Origin.ACKO, "acko_cluster_ready_pods", "Number of ready pods"),
+  READY_PODS(Kind.GAUGE, "acko_cluster_ready_pods", "Number of ready pods"),
   AEROSPIKE_CLUSTER_SIZE(
       Kind.GAUGE,
-      Origin.ACKO,
       "acko_cluster_as_size",
       "Cluster size reported by the Aerospike nodes; 0 if they disagree or do not " + "respond"),
   MIGRATING(
-      Kind.GAUGE,
-      Origin.ACKO,
-      "acko_cluster_migrating_partitions",
-      "Number of partitions left to migrate"),
+      Kind.GAUGE, "acko_cluster_migrating_partitions", "Number of partitions left to migrate"),
   STATUS_CHANGED(
       Kind.GAUGE,
-      Origin.ACKO,
       "acko_last_reconcile_timestamp_seconds",
       "Unix time of the last reconcile that changed the status"),
-  DURATION(
-      Kind.HISTOGRAM, Origin.ACKO, "acko_reconcile_duration_seconds", "Duration of reconciles"),
+  DURATION(Kind.HISTOGRAM, "acko_reconcile_duration_seconds", "Duration of reconciles"),
   WARM_RESTARTS(
       Kind.COUNTER,
-      Origin.ACKO,
       "acko_warm_restarts_total",
       "Always 0, because Community Edition has no warm restart"),
   COLD_RESTARTS(
       Kind.COUNTER,
-      Origin.ACKO,
       "acko_cold_restarts_total",
       "Number of pods that the operator deleted or evicted"),
   DYNAMIC_CONFIG_UPDATES(
       Kind.COUNTER,
-      Origin.ACKO,
       "acko_dynamic_config_updates_total",
       "Number of verified dynamic configuration updates, counted per pod"),
 
   STEP_ERRORS(
       Kind.COUNTER,
-      Origin.ACKO,
       "acko_reconcile_errors_total",
       "Number of failed reconciles by failed part: Service, ConfigMap, StatefulSet,"
           + " PDB, Restart, Monitoring, NetworkPolicy, Status, Operations, Other",
       "reason"),
   DEFERRALS(
       Kind.COUNTER,
-      Origin.ACKO,
       "acko_scaledown_deferrals_total",
       "Number of reconciles in which a scale-down had to wait"),
   BREAKER_ACTIVE(
-      Kind.GAUGE,
-      Origin.ACKO,
-      "acko_circuit_breaker_active",
-      "1 if the circuit breaker is open, otherwise 0"),
+      Kind.GAUGE, "acko_circuit_breaker_active", "1 if the circuit breaker is open, otherwise 0"),
 
   BREAKER_STATE(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_circuit_breaker_state",
       "Circuit breaker state: 0 closed, 1 half-open, 2 open"),
   BREAKER_TRANSITIONS(
       Kind.COUNTER,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_circuit_breaker_transitions_total",
       "Number of circuit breaker state transitions",
@@ -85,7 +68,6 @@ enum Metric {
       "cause"),
   FAILURES(
       Kind.COUNTER,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_reconcile_failures_total",
       "Number of failed reconciles by failure kind and reason",
@@ -93,47 +75,39 @@ enum Metric {
       "reason"),
   RECONCILES(
       Kind.COUNTER,
-      Origin.OWN,
       "acko_reconcile_total",
       "Number of reconciles by outcome: noop, changed, conflict, failed",
       "outcome"),
   LAST_RECONCILE_ATTEMPT(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_last_reconcile_attempt_timestamp_seconds",
       "Unix time of the last reconcile, whatever its outcome"),
   NEXT_RECONCILE(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_next_reconcile_timestamp_seconds",
       "Unix time of the next scheduled reconcile; absent if none is scheduled"),
   PAUSED_DURATION(
       Kind.HISTOGRAM,
-      Origin.ACKO,
       "acko_cluster_paused_duration_seconds",
       "Duration of each pause, recorded when reconciliation resumes"),
   PAUSED_SINCE(
       Kind.GAUGE,
-      Origin.ACKO,
       "acko_cluster_paused_timestamp_seconds",
       "Unix time at which reconciliation was paused; 0 if it is not paused"),
-  DESIRED_PODS(Kind.GAUGE, Origin.OWN, "acko_cluster_desired_pods", "Number of desired pods"),
+  DESIRED_PODS(Kind.GAUGE, "acko_cluster_desired_pods", "Number of desired pods"),
   CONDITION(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_cluster_condition",
       "Status of each condition: 1 True, 0 False, -1 Unknown",
       "type"),
   PROBLEM(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_cluster_problem",
       "1 for each reason in status.problems",
       "reason",
       "severity"),
   SERVER(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_cluster_server",
       "1 for each pod, with its Kubernetes node and the version of its server",
       "aerospike_pod",
@@ -141,36 +115,30 @@ enum Metric {
       "version"),
   NAMESPACE_RECORDS(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_namespace_records",
       "Records of an Aerospike namespace without their replicas, as in the status",
       "aerospike_namespace"),
   NAMESPACE_MIGRATING(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_namespace_migrating_partitions",
       "Partitions of an Aerospike namespace that the nodes have left to send or receive",
       "aerospike_namespace"),
   NAMESPACE_USED(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_namespace_used_ratio",
       "Used part of an Aerospike namespace's storage on its fullest node, in steps of 0.05",
       "aerospike_namespace"),
   NAMESPACE_LIMIT(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_namespace_limit_ratio",
       "Used part of an Aerospike namespace's storage at which writes stop",
       "aerospike_namespace"),
   LAST_BACKUP(
       Kind.GAUGE,
-      Origin.OWN,
       "acko_last_backup_timestamp_seconds",
       "Unix time at which the newest completed backup started; absent if there is none"),
   BACKUP_DEADLINE(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.SCHEDULE,
       "acko_backup_schedule_deadline_timestamp_seconds",
       "Unix time by which a schedule must complete a backup: the first scheduled time after its"
@@ -178,30 +146,20 @@ enum Metric {
       "schedule"),
   BACKUP_SCHEDULE_READY(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.SCHEDULE,
       "acko_backup_schedule_ready",
       "0 if the Ready condition of a schedule is False, otherwise 1; absent while it is suspended",
       "schedule"),
-  QUEUE_CLUSTERS(
-      Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_clusters", "Number of managed clusters"),
-  QUEUE_RUNNING(
-      Kind.GAUGE, Origin.OWN, Scope.OPERATOR, "acko_queue_running", "Number of running reconciles"),
+  QUEUE_CLUSTERS(Kind.GAUGE, Scope.OPERATOR, "acko_queue_clusters", "Number of managed clusters"),
+  QUEUE_RUNNING(Kind.GAUGE, Scope.OPERATOR, "acko_queue_running", "Number of running reconciles"),
   QUEUE_OVERDUE(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_queue_overdue_seconds",
       "Longest time that a due reconcile has been waiting to start; 0 if none is waiting"),
-  LEADER(
-      Kind.GAUGE,
-      Origin.OWN,
-      Scope.OPERATOR,
-      "acko_leader",
-      "1 if this replica is the leader, otherwise 0"),
+  LEADER(Kind.GAUGE, Scope.OPERATOR, "acko_leader", "1 if this replica is the leader, otherwise 0"),
   WATCH_AGE(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_watch_age_seconds",
       "Time since an event, bookmark or list last confirmed that the informer cache"
@@ -209,21 +167,18 @@ enum Metric {
       "kind"),
   CERTIFICATE_EXPIRY(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_webhook_certificate_expiry_timestamp_seconds",
       "Unix time at which a webhook certificate expires",
       "certificate"),
   CERTIFICATE_LIFETIME(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_webhook_certificate_lifetime_seconds",
       "Total validity period of a webhook certificate",
       "certificate"),
   API_REQUESTS(
       Kind.COUNTER,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_api_requests_total",
       "Number of API server requests by verb, resource and status code",
@@ -232,7 +187,6 @@ enum Metric {
       "code"),
   BUILD_INFO(
       Kind.GAUGE,
-      Origin.OWN,
       Scope.OPERATOR,
       "acko_build_info",
       "Always 1; the label holds the operator version",
@@ -240,21 +194,18 @@ enum Metric {
 
   QUEUE_DEPTH(
       Kind.GAUGE,
-      Origin.RUNTIME,
       Scope.OPERATOR,
       "workqueue_depth",
       "Number of reconciles that are due and have not started",
       "name"),
   LONGEST_RECONCILE(
       Kind.GAUGE,
-      Origin.RUNTIME,
       Scope.OPERATOR,
       "workqueue_longest_running_processor_seconds",
       "Elapsed time of the longest running reconcile",
       "name"),
   RUNTIME_RECONCILES(
       Kind.COUNTER,
-      Origin.RUNTIME,
       Scope.OPERATOR,
       "controller_runtime_reconcile_total",
       "Number of reconciles by result: success, requeue_after, error",
@@ -262,21 +213,18 @@ enum Metric {
       "result"),
   RUNTIME_ERRORS(
       Kind.COUNTER,
-      Origin.RUNTIME,
       Scope.OPERATOR,
       "controller_runtime_reconcile_errors_total",
       "Number of failed reconciles",
       "controller"),
   RUNTIME_DURATION(
       Kind.HISTOGRAM,
-      Origin.RUNTIME,
       Scope.OPERATOR,
       "controller_runtime_reconcile_time_seconds",
       "Duration of reconciles",
       "controller"),
   RUNTIME_LEADER(
       Kind.GAUGE,
-      Origin.RUNTIME,
       Scope.OPERATOR,
       "leader_election_master_status",
       "1 if this replica is the leader, otherwise 0",
@@ -289,7 +237,6 @@ enum Metric {
   private static final List<String> CLUSTER = List.of("namespace", "name");
 
   private final Kind kind;
-  private final Origin origin;
   private final Scope scope;
   private final String text;
   private final String help;
@@ -304,16 +251,6 @@ enum Metric {
     HISTOGRAM
   }
 
-  /** The source of the metric's name. */
-  enum Origin {
-    /** Also exported by ACKO. */
-    ACKO,
-    /** Specific to this operator. */
-    OWN,
-    /** Exported by controller-runtime, and used by existing dashboards and alerts. */
-    RUNTIME
-  }
-
   /** What a metric describes. */
   enum Scope {
     /** One cluster, identified by the first two labels. */
@@ -324,13 +261,12 @@ enum Metric {
     OPERATOR
   }
 
-  Metric(Kind kind, Origin origin, String text, String help, String... labels) {
-    this(kind, origin, Scope.CLUSTER, text, help, labels);
+  Metric(Kind kind, String text, String help, String... labels) {
+    this(kind, Scope.CLUSTER, text, help, labels);
   }
 
-  Metric(Kind kind, Origin origin, Scope scope, String text, String help, String... labels) {
+  Metric(Kind kind, Scope scope, String text, String help, String... labels) {
     this.kind = kind;
-    this.origin = origin;
     this.scope = scope;
     this.text = text;
     this.help = help;
@@ -339,10 +275,6 @@ enum Metric {
 
   Kind kind() {
     return kind;
-  }
-
-  Origin origin() {
-    return origin;
   }
 
   Scope scope() {

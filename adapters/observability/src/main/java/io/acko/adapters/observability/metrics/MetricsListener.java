@@ -25,17 +25,17 @@ public final class MetricsListener implements ReconcileListener {
   private final ClusterSeries series;
   private final ActionCounters actions;
   private final StatusGauges statusGauges;
-  private final ControllerRuntimeMetrics runtime;
+  private final Meters meters;
   private final Set<ClusterKey> known = ConcurrentHashMap.newKeySet();
 
   public MetricsListener(PrometheusRegistry registry) {
-    Meters meters = new Meters(registry);
+    meters = new Meters(registry);
     failures = meters.counter(Metric.FAILURES);
     transitions = meters.counter(Metric.BREAKER_TRANSITIONS);
     series = new ClusterSeries(meters);
     actions = new ActionCounters(series);
     statusGauges = new StatusGauges(series);
-    runtime = new ControllerRuntimeMetrics(meters);
+    meters.counter(Metric.RUNTIME_ERRORS).initLabelValues(Metric.CONTROLLER);
   }
 
   @Override
@@ -49,14 +49,11 @@ public final class MetricsListener implements ReconcileListener {
                     .labelValues(
                         failure.kind().name().toLowerCase(Locale.ROOT), failure.reason().text())
                     .inc());
-    BreakerTransitions.transitions(report)
-        .forEach(
-            transition ->
-                transitions
-                    .labelValues(transition.from(), transition.to(), transition.cause())
-                    .inc());
+    for (var transition : BreakerTransitions.transitions(report)) {
+      transitions.labelValues(transition.from(), transition.to(), transition.cause()).inc();
+    }
     double took = report.took().toNanos() / NANOS_PER_SECOND;
-    runtime.record(summary, report, took);
+    recordRuntime(summary, report, took);
     if (report.decision().isPresent() || summary.failure().isPresent()) {
       recordCluster(report, summary, took);
     }
@@ -92,12 +89,7 @@ public final class MetricsListener implements ReconcileListener {
         .status()
         .ifPresent(
             status -> statusGauges.update(key, status, decision.observed().pods(), decision.at()));
-    completed
-        .requeue()
-        .at()
-        .ifPresentOrElse(
-            next -> series.set(Metric.NEXT_RECONCILE, key, (double) next.getEpochSecond()),
-            () -> series.remove(Metric.NEXT_RECONCILE, key));
+    series.setTime(Metric.NEXT_RECONCILE, key, completed.requeue().at());
   }
 
   /** Returns the clusters that this replica has reconciled and still manages. */
@@ -110,6 +102,19 @@ public final class MetricsListener implements ReconcileListener {
     if (known.remove(key)) {
       series.removeCluster(key);
       statusGauges.removeCluster(key);
+    }
+  }
+
+  /** Records a reconcile under the names of controller-runtime, which ACKO is built on. */
+  private void recordRuntime(ReconcileSummary summary, ReconcileReport report, double took) {
+    boolean failed = summary.failure().isPresent();
+    boolean requeued =
+        report.result().map(ReconcileResult::requeue).flatMap(r -> r.at()).isPresent();
+    String result = failed ? "error" : requeued ? "requeue_after" : "success";
+    meters.counter(Metric.RUNTIME_RECONCILES).labelValues(Metric.CONTROLLER, result).inc();
+    meters.histogram(Metric.RUNTIME_DURATION).labelValues(Metric.CONTROLLER).observe(took);
+    if (failed) {
+      meters.counter(Metric.RUNTIME_ERRORS).labelValues(Metric.CONTROLLER).inc();
     }
   }
 }

@@ -1,28 +1,32 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.metrics.WorkQueueStats.QueueSnapshot;
 import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
 import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Exports the work queue, leadership, version and JVM metrics. */
+/** Exports the work queue, leadership, version, API client and JVM metrics. */
 public final class ProcessGauges {
   private static final double MILLIS = 1000.0;
 
   private ProcessGauges() {}
 
   public static void register(
-      PrometheusRegistry registry, WorkQueueStats queue, LeaderStatus leadership, String version) {
+      PrometheusRegistry registry,
+      Supplier<WorkQueueState> queue,
+      LeaderStatus leadership,
+      String version) {
     Meters meters = new Meters(registry);
-    queue(meters, Metric.QUEUE_CLUSTERS, queue, QueueSnapshot::clusters);
-    queue(meters, Metric.QUEUE_RUNNING, queue, QueueSnapshot::running);
+    queue(meters, Metric.QUEUE_CLUSTERS, queue, WorkQueueState::clusters);
+    queue(meters, Metric.QUEUE_RUNNING, queue, WorkQueueState::running);
     queue(meters, Metric.QUEUE_OVERDUE, queue, now -> now.overdue().toMillis() / MILLIS);
-    queue(meters, Metric.QUEUE_DEPTH, queue, QueueSnapshot::waiting, Metric.CONTROLLER);
+    queue(meters, Metric.QUEUE_DEPTH, queue, WorkQueueState::waiting, Metric.CONTROLLER);
     queue(
         meters,
         Metric.LONGEST_RECONCILE,
@@ -50,10 +54,32 @@ public final class ProcessGauges {
   private static void queue(
       Meters meters,
       Metric metric,
-      WorkQueueStats queue,
-      ToDoubleFunction<QueueSnapshot> value,
+      Supplier<WorkQueueState> queue,
+      ToDoubleFunction<WorkQueueState> value,
       String... labels) {
     meters.gaugeWithCallback(
-        metric, callback -> callback.call(value.applyAsDouble(queue.snapshot()), labels));
+        metric, callback -> callback.call(value.applyAsDouble(queue.get()), labels));
+  }
+
+  /** Exports the age of each informer cache, which reveals a stalled watch. */
+  public static void registerWatches(PrometheusRegistry registry, WatchAges watches) {
+    new Meters(registry)
+        .gaugeWithCallback(
+            Metric.WATCH_AGE,
+            callback ->
+                watches
+                    .byKind()
+                    .forEach((kind, age) -> callback.call(age.toMillis() / MILLIS, kind)));
+  }
+
+  /** Exports the number of API server requests. */
+  public static void registerRequests(PrometheusRegistry registry, ApiRequests requests) {
+    new Meters(registry)
+        .counterWithCallback(
+            Metric.API_REQUESTS,
+            callback ->
+                requests.forEach(
+                    (verb, resource, code, count) ->
+                        callback.call((double) count, verb, resource, code)));
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.PodStatus;
@@ -41,11 +42,7 @@ final class StatusGauges {
         .lastReconcileTime()
         .ifPresent(
             changed -> series.set(Metric.STATUS_CHANGED, key, (double) changed.getEpochSecond()));
-    status
-        .lastBackup()
-        .ifPresentOrElse(
-            last -> series.set(Metric.LAST_BACKUP, key, (double) last.startTime().getEpochSecond()),
-            () -> series.remove(Metric.LAST_BACKUP, key));
+    series.setTime(Metric.LAST_BACKUP, key, status.lastBackup().map(LastBackup::startTime));
     showPause(key, status, at);
     showAll(
         Metric.CONDITION,
@@ -108,8 +105,7 @@ final class StatusGauges {
   private void showPause(ClusterKey key, ClusterStatus status, Instant now) {
     Optional<Instant> since =
         status
-            .condition(ConditionType.RECONCILIATION_PAUSED)
-            .filter(condition -> condition.status() == Condition.Status.TRUE)
+            .trueCondition(ConditionType.RECONCILIATION_PAUSED)
             .map(Condition::lastTransitionTime);
     series.set(Metric.PAUSED_SINCE, key, since.map(Instant::getEpochSecond).orElse(0L));
     if (since.isPresent()) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.acko.adapters.observability.metrics.Metric.Kind;
-import io.acko.adapters.observability.metrics.Metric.Origin;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
@@ -90,7 +89,7 @@ class MetricsPageTest {
 
   private static Stream<String> rows(Origin origin) {
     return Arrays.stream(Metric.values())
-        .filter(metric -> metric.origin() == origin)
+        .filter(metric -> origin(metric) == origin)
         .map(
             metric ->
                 row(
@@ -135,5 +134,36 @@ class MetricsPageTest {
             kind,
             labels.stream().map(label -> "`" + label + "`").collect(Collectors.joining(", ")),
             help);
+  }
+
+  /** The source of the metric's name. */
+  enum Origin {
+    /** Also exported by ACKO. */
+    ACKO,
+    /** Specific to this operator. */
+    OWN,
+    /** Exported by controller-runtime, and used by existing dashboards and alerts. */
+    RUNTIME
+  }
+
+  private static Origin origin(Metric metric) {
+    return switch (metric) {
+      case PHASE,
+          READY_PODS,
+          AEROSPIKE_CLUSTER_SIZE,
+          MIGRATING,
+          STATUS_CHANGED,
+          DURATION,
+          WARM_RESTARTS,
+          COLD_RESTARTS,
+          DYNAMIC_CONFIG_UPDATES,
+          STEP_ERRORS,
+          DEFERRALS,
+          BREAKER_ACTIVE,
+          PAUSED_DURATION,
+          PAUSED_SINCE ->
+          Origin.ACKO;
+      default -> metric.text().startsWith("acko_") ? Origin.OWN : Origin.RUNTIME;
+    };
   }
 }

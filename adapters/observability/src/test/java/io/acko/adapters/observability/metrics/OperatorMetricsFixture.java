@@ -1,7 +1,7 @@
 package io.acko.adapters.observability.metrics;
 
-import io.acko.adapters.observability.metrics.WorkQueueStats.QueueSnapshot;
 import io.acko.application.port.runtime.CertificateMetrics.Validity;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
@@ -31,11 +31,12 @@ final class OperatorMetricsFixture {
   OperatorMetricsFixture() {
     ProcessGauges.register(
         registry,
-        () -> new QueueSnapshot(1, 0, 0, Duration.ZERO, Duration.ZERO),
+        () -> new WorkQueueState(1, 0, 0, Duration.ZERO, Duration.ZERO),
         () -> true,
         "1.0.0");
-    WatchGauges.register(registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofSeconds(20))));
-    RequestCounters.register(
+    ProcessGauges.registerWatches(
+        registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofSeconds(20))));
+    ProcessGauges.registerRequests(
         registry,
         row -> {
           row.accept("get", "pods", "200", 1000);

@@ -2,7 +2,7 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.observability.metrics.WorkQueueStats.QueueSnapshot;
+import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -18,8 +18,8 @@ class ProcessGaugesTest {
   @Test
   void exportsQueueLeaderVersionAndJvmMetrics() throws IOException {
     AtomicBoolean leads = new AtomicBoolean();
-    QueueSnapshot state =
-        new QueueSnapshot(9, 4, 2, Duration.ofMillis(1500), Duration.ofSeconds(61));
+    WorkQueueState state =
+        new WorkQueueState(9, 4, 2, Duration.ofMillis(1500), Duration.ofSeconds(61));
     ProcessGauges.register(registry, () -> state, leads::get, "1.2.3");
     assertThat(scrape())
         .contains("acko_queue_clusters 9.0")

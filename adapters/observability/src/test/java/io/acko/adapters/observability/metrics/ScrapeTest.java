@@ -79,7 +79,8 @@ class ScrapeTest {
 
   @Test
   void exportsWatchAge() throws IOException, InterruptedException {
-    WatchGauges.register(registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofMillis(61_500))));
+    ProcessGauges.registerWatches(
+        registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofMillis(61_500))));
     assertThat(get("/metrics").body()).contains("acko_watch_age_seconds{kind=\"Pod\"} 61.5");
   }
 

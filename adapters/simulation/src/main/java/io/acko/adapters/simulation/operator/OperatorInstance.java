@@ -10,6 +10,7 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
@@ -56,7 +57,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
                 operator.aerospike().nodes(),
                 operator.leadership(),
                 operator.clock()));
-    this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this);
+    this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this, ReconcileDelays.DEFAULT);
   }
 
   List<IoRequest> pendingRequests() {

@@ -80,7 +80,7 @@ public final class Simulation implements OperatorListener {
 
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
-    backingOff = end.memory().isBackingOff();
+    backingOff = end.memory().retries().awaitsStatus();
   }
 
   private SimulationResult runScenario() {

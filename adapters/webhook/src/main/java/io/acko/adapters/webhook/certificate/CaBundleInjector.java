@@ -12,12 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Maintains the {@code caBundle} of the webhook configurations. */
-final class CaBundleInjector {
-  private final WebhookCertificateStore store;
-
-  CaBundleInjector(WebhookCertificateStore store) {
-    this.store = store;
-  }
+record CaBundleInjector(WebhookCertificateStore store) {
 
   /** Returns whether every installed webhook trusts the CA. */
   static boolean includes(List<Registration> registrations, X509Certificate authority) {

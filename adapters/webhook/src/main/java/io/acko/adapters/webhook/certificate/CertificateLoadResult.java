@@ -3,6 +3,8 @@ package io.acko.adapters.webhook.certificate;
 import io.acko.application.port.runtime.CertificateMetrics.Validity;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,5 +38,16 @@ public record CertificateLoadResult(
 
   CertificateLoadResult withError(Optional<String> other) {
     return new CertificateLoadResult(certifiedKey, validities, other.or(() -> error));
+  }
+
+  /** Returns the validity of the serving certificate and of the CA that expires first. */
+  static SortedMap<String, Validity> validitiesOf(
+      Optional<CertifiedKey> serving, List<X509Certificate> authorities) {
+    SortedMap<String, Validity> all = new TreeMap<>();
+    serving.ifPresent(key -> all.put(SERVING, validity(key.certificate())));
+    authorities.stream()
+        .min(Comparator.comparing(X509Certificate::getNotAfter))
+        .ifPresent(first -> all.put(AUTHORITY, validity(first)));
+    return all;
   }
 }

@@ -113,7 +113,7 @@ public final class CertificateRotation {
     return authority.map(signer -> issuer.issueServing(signer, names, now));
   }
 
-  private static boolean isValid(Optional<CertifiedKey> identity, Instant now) {
+  static boolean isValid(Optional<CertifiedKey> identity, Instant now) {
     return identity
         .filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now))
         .isPresent();

@@ -11,13 +11,11 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Loads externally issued certificates from a mounted Secret.
@@ -48,16 +46,7 @@ public final class MountedCertificates implements CertificateSource {
     Optional<CertifiedKey> found = Pem.certifiedKey(text("tls.crt"), text("tls.key"));
     String mounted = text(AUTHORITY);
     List<X509Certificate> given = Pem.certificates(mounted);
-    SortedMap<String, Validity> terms = new TreeMap<>();
-    found.ifPresent(
-        identity ->
-            terms.put(
-                CertificateLoadResult.SERVING,
-                CertificateLoadResult.validity(identity.certificate())));
-    given.stream()
-        .map(CertificateLoadResult::validity)
-        .min(Comparator.comparing(Validity::end))
-        .ifPresent(term -> terms.put(CertificateLoadResult.AUTHORITY, term));
+    SortedMap<String, Validity> terms = CertificateLoadResult.validitiesOf(found, given);
     // The key and certificate may briefly mismatch while the mount is updated.
     Optional<String> problem =
         found.isPresent()

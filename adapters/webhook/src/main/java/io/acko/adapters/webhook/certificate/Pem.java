@@ -5,7 +5,6 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -132,8 +131,6 @@ final class Pem {
       verifier.initVerify(publicKey);
       verifier.update(PROBE);
       return verifier.verify(signed);
-    } catch (InvalidKeyException otherKind) {
-      return false;
     } catch (GeneralSecurityException unusable) {
       return false;
     }

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,7 +130,9 @@ public final class SelfManagedCertificates implements CertificateSource {
   /** Switches to a new certificate only once the API server trusts its CA. */
   private static CertificateLoadResult result(
       CertificateSet keys, List<Registration> found, Instant now, Optional<CertifiedKey> served) {
-    return hasChanged(keys, served) && !isTrusted(keys, found) && isValid(served, now)
+    return hasChanged(keys, served)
+            && !isTrusted(keys, found)
+            && CertificateRotation.isValid(served, now)
         ? new CertificateLoadResult(Optional.empty(), terms(keys), Optional.empty())
         : new CertificateLoadResult(keys.serving(), terms(keys), Optional.empty());
   }
@@ -144,7 +145,8 @@ public final class SelfManagedCertificates implements CertificateSource {
 
   private static CertificateLoadResult resultWithoutBundles(
       CertificateSet keys, String why, Instant now, Optional<CertifiedKey> served) {
-    Optional<CertifiedKey> offered = isValid(served, now) ? Optional.empty() : keys.serving();
+    Optional<CertifiedKey> offered =
+        CertificateRotation.isValid(served, now) ? Optional.empty() : keys.serving();
     return new CertificateLoadResult(
         offered, terms(keys), Optional.of("the webhook configurations cannot be read: " + why));
   }
@@ -155,27 +157,13 @@ public final class SelfManagedCertificates implements CertificateSource {
         .equals(served.map(CertifiedKey::certificate));
   }
 
-  private static boolean isValid(Optional<CertifiedKey> served, Instant now) {
-    return served
-        .filter(one -> !CertificateTimes.isOutsideValidity(one.certificate(), now))
-        .isPresent();
-  }
-
   private static CertificateSet parse(Optional<Keys> stored) {
     return stored.map(Keys::entries).map(CertificateSet::read).orElse(CertificateSet.EMPTY);
   }
 
   private static SortedMap<String, Validity> terms(CertificateSet keys) {
-    SortedMap<String, Validity> terms = new TreeMap<>();
-    keys.serving()
-        .map(CertifiedKey::certificate)
-        .ifPresent(
-            leaf -> terms.put(CertificateLoadResult.SERVING, CertificateLoadResult.validity(leaf)));
-    keys.ca()
-        .map(CertifiedKey::certificate)
-        .ifPresent(
-            ca -> terms.put(CertificateLoadResult.AUTHORITY, CertificateLoadResult.validity(ca)));
-    return terms;
+    return CertificateLoadResult.validitiesOf(
+        keys.serving(), keys.ca().map(CertifiedKey::certificate).stream().toList());
   }
 
   private static Optional<String> saveError(String why) {
