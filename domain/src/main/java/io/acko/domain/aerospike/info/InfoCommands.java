@@ -146,7 +146,7 @@ public final class InfoCommands {
             Stream.of(text.split(";", -1))
                 .filter(entry -> entry.startsWith(namespace + ":"))
                 .findFirst()
-                .map(ClusterInfoCommands::bitmaps)
+                .map(InfoCommands::bitmaps)
                 .orElseGet(() -> new Reading.Unknown<>("has no namespace " + namespace)));
   }
 
