@@ -25,7 +25,7 @@ public final class FakeInfoResponses {
     server.set("build", "8.1.2.0");
     server.set("service-clear-std", "10.0.0.1:3000");
     server.set("partition-generation", "7");
-    server.set("replicas", "test:0,2,8A==,Dw==");
+
     server.set("namespaces", "test");
     server.statistics(size, key);
     server.namespace("test", size);

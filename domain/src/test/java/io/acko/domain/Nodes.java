@@ -31,6 +31,7 @@ public final class Nodes {
     answers.put("build", "8.1.2.0");
     answers.put("service-clear-std", "10.0.0.1:3000");
     answers.put("partition-generation", "7");
+    answers.put("replicas", "test:0,2,8A==,Dw==");
     answers.put("namespaces", "test");
     answers.put("namespace/test", NAMESPACE);
     answers.put(

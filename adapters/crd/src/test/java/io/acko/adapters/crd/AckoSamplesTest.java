@@ -36,7 +36,8 @@ class AckoSamplesTest {
           Map.entry("aerospike-3node", List.of()),
           Map.entry("aerospike-acl", List.of("config-security-ignored", "acl-on-community")),
           Map.entry("aerospike-basic", List.of()),
-          Map.entry("aerospike-multirack", List.of("rack-namespaces-ignored")),
+          Map.entry(
+              "aerospike-multirack", List.of("rack-namespaces-ignored", "racks-share-replicas")),
           Map.entry(
               "hard-rack", List.of("config-data-size-moved", "template-local-volume-unchecked")),
           Map.entry(

@@ -14,9 +14,9 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -96,7 +96,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   }
 
   private void check(Map<String, Integer> claimed, Function<String, String> placeOf) {
-    Map<String, String> onlyPlace = new HashMap<>();
+    Map<String, String> onlyPlace = new TreeMap<>();
     for (StoredObject pod : store.list(Kinds.POD)) {
       String place = placeOf.apply(pod.pod().node());
       aerospike
