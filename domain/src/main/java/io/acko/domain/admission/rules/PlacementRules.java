@@ -24,7 +24,7 @@ final class PlacementRules {
               "replica-placement-impossible",
               PLACEMENT,
               "{} pairs the pods, so it needs {}",
-              "change that, or use Any",
+              "change that, or give up the protection of the racks with Any",
               PlacementRules::impossible),
           ValidationRule.warning(
               "racks-share-replicas",

@@ -110,7 +110,7 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
       ProbeScripts pod = alone(servers);
       servers.mute(pod.server());
 
-      assertThat(pod.liveness()).isEqualTo("no response to build");
+      assertThat(pod.liveness()).isEqualTo("no response to partition-generation");
     }
   }
 

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -54,8 +53,12 @@ class InformerTemplateRepositoryTest {
           .atMost(TIMEOUT)
           .untilAsserted(
               () ->
-                  assertThat(catalog.template("small").found().orElseThrow())
-                      .matches(found -> found.text("spec", "size").equals(Optional.of("3"))));
+                  assertThat(
+                          catalog
+                              .template("small")
+                              .found()
+                              .flatMap(found -> found.text("spec", "size")))
+                      .contains("3"));
       assertThat(changed).containsOnly("small");
       int reported = changed.size();
       client.resource(template).delete();

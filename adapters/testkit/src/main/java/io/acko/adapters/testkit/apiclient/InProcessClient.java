@@ -56,7 +56,10 @@ final class InProcessClient
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     Request asked = read(request);
     // Discovery probes use limit=1 and are repeated only after a long real-time delay.
-    boolean list = !asked.query().getOrDefault("limit", "1").equals("1");
+    // Nodes have no informer that would repeat their list.
+    boolean list =
+        !asked.query().getOrDefault("limit", "1").equals("1")
+            && !request.uri().getPath().endsWith("/nodes");
     if (list) {
       http.onRequest(asked);
     }

@@ -78,6 +78,8 @@ class ControlPlaneTest {
 
   @Test
   void restartedApiServerKeepsDataAndAddress() {
+    // The controller manager exits if it loses the API server before its controllers run.
+    garbageCollectorDeletesDependents();
     create("kept");
     controlPlane.stopApiServer();
     assertThatThrownBy(() -> get("kept")).isInstanceOf(KubernetesClientException.class);
