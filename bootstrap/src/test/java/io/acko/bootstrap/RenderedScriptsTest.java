@@ -15,6 +15,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
+import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
@@ -55,12 +56,11 @@ class RenderedScriptsTest {
   /** Not directives in the scripts, where they would change the objects in every cluster. */
   private static final List<Suppression> SUPPRESSIONS =
       List.of(
-          // These three are read through ${!name}.
-          new Suppression("SC2034", "NODE_ID=$(printf"),
+          // These two are read through ${!name}.
+
           new Suppression("SC2034", "POD_IP=${BASH_REMATCH"),
           new Suppression("SC2034", "NODE_IP=${BASH_REMATCH"),
-          // The startup and liveness probes accept any response.
-          new Suppression("SC2034", "&& value=${line"),
+
           // These variables are meant to be empty.
           new Suppression("SC1007", "local line previous= cause= verbose="),
           new Suppression("SC1007", "silent= changed= migrating="),
@@ -89,9 +89,11 @@ class RenderedScriptsTest {
   void scriptsPassShellCheck() throws IOException, InterruptedException {
     RequiredPrograms.need("the pod and Job scripts ARE NOT CHECKED", "shellcheck");
     objects().forEach(object -> collectScripts("", object));
+    // The probes evaluate one script from an environment variable.
+    scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
     assertThat(scripts.values())
-        .as("scripts of pods (8) and Jobs (9)")
-        .hasSizeGreaterThanOrEqualTo(17);
+        .as("scripts of pods (7) and Jobs (9)")
+        .hasSizeGreaterThanOrEqualTo(16);
 
     List<String> findings = shellCheck();
 

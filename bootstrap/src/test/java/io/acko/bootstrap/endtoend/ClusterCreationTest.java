@@ -58,7 +58,9 @@ class ClusterCreationTest {
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
           .describedAs("reads after API discovery and the informers' initial lists")
           .filteredOn(entry -> !entry.verb().equals("watch") && !explainsPendingPod(entry))
-          .isEmpty();
+          // For the zones of the pods.
+          .extracting(entry -> entry.verb() + " " + entry.resource())
+          .containsExactly("list nodes");
 
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
       IdleAssertions.advance(rig, 10);

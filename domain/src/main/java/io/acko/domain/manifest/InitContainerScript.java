@@ -46,7 +46,7 @@ final class InitContainerScript {
       NODE_ID=""
       if [[ "${POD_NAME:-}" =~ -([0-9]+)-([0-9]+)$ ]]; then
         NODE_ID=$(printf 'NODE_ID_FORMAT' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}")
-        paired=(${NODE_IDS:-})
+        read -ra paired <<< "${NODE_IDS:-}"
         NODE_ID=${paired[BASH_REMATCH[2]]:-$NODE_ID}
       fi
 
