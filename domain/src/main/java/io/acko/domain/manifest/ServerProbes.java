@@ -109,7 +109,8 @@ public final class ServerProbes {
 
   /** The script of all probes. Its {@code $0} names the probe. */
   public static final String SCRIPT =
-      INFO.replace("READ_TIMEOUT", "\"$patience\"").replace("port=$1", "port=$1 patience=$2")
+      INFO.replace("READ_TIMEOUT", "\"$read_timeout\"")
+              .replace("port=$1", "port=$1 read_timeout=$2")
           + CHECKS;
 
   private static final int TIMEOUT_SECONDS = 5;
@@ -164,7 +165,7 @@ public final class ServerProbes {
 
   /** The script stops waiting before the kubelet does, so that the event names the request. */
   private static JsonObject run(String probe, int port, JsonObject timing, String... arguments) {
-    int patience = Math.max(1, timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS) - 1);
+    int readTimeout = Math.max(1, timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS) - 1);
     Stream<String> command =
         Stream.of(
             "bash",
@@ -172,7 +173,7 @@ public final class ServerProbes {
             "eval \"${" + VARIABLE + ":?}\"",
             probe,
             String.valueOf(port),
-            String.valueOf(patience));
+            String.valueOf(readTimeout));
     return timing.with(
         "exec", exec(Stream.concat(command, Stream.of(arguments)).toArray(String[]::new)));
   }
