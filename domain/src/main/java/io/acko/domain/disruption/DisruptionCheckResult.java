@@ -73,14 +73,13 @@ public sealed interface DisruptionCheckResult {
 
   /**
    * Returns when the delay began. Usually that is the first reading of the cluster key, during the
-   * migrations after the previous pod. The other delays also cover what the key does not show, such
-   * as the duration of a stall, and begin with the record.
+   * migrations after the previous pod. The other delays also cover what the key does not show, and
+   * begin with the record.
    */
   private static Instant firstReading(Disruption recorded, SafetyContext context) {
     boolean overlaps =
         switch (recorded.type()) {
-          case DisruptionType.Restart _ ->
-              recorded.refill().isEmpty() && !StalledMigrations.isStalledWithAllReplicas(context);
+          case DisruptionType.Restart _ -> recorded.refill().isEmpty();
           case DisruptionType.ScaleDown _ -> !SizeFlapping.isPossible(context);
           case DisruptionType.Hibernation _ -> true;
           case DisruptionType.Repair _ -> false;
@@ -123,11 +122,8 @@ public sealed interface DisruptionCheckResult {
       DisruptionType type, SafetyContext context, ReconcileDelays delays) {
     Duration window = delays.stabilityWindow(context.observed().resource());
     return switch (type) {
-      case DisruptionType.Restart _ ->
-          StalledMigrations.isStalledWithAllReplicas(context)
-              ? StalledMigrations.STALL_THRESHOLD
-              : window;
-      case DisruptionType.Repair _, DisruptionType.Hibernation _ -> window;
+      case DisruptionType.Restart _, DisruptionType.Repair _, DisruptionType.Hibernation _ ->
+          window;
       case DisruptionType.ScaleDown _ ->
           SizeFlapping.isPossible(context)
               ? Collections.max(List.of(window, delays.scaleDownDelay()))

@@ -128,7 +128,7 @@ final class MembershipChecks {
                 node -> node.migrations().allowed(),
                 Boolean.TRUE::equals,
                 "has not rebalanced yet"));
-    if (StalledMigrations.isStalled(context)) {
+    if (StalledMigrations.isStalled(context.observed())) {
       failures.addFirst(StalledMigrations.MESSAGE);
     }
     failures.addAll(

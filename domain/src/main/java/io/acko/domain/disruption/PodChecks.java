@@ -230,16 +230,17 @@ final class PodChecks {
    * Unready pods that need a restart for another reason do not block each other.
    */
   static List<String> checkUpdatedPodsReady(SafetyContext context) {
-    if (context.targetIsDown()) {
+    boolean stopsUnreadyPod = context.targetPods().noneMatch(ObservedPod::ready);
+    // Removing an unready pod neither spreads the change nor takes an endpoint away.
+    if (context.targetIsDown() || (stopsUnreadyPod && !context.targetsReturn())) {
       return List.of();
     }
-    boolean restartsUnreadyPod = context.targetPods().noneMatch(ObservedPod::ready);
     List<ObservedPod> updated =
         context.topology().pods().stream()
             .filter(
                 name -> !context.targets().contains(name) && context.revisions().isCurrent(name))
             .flatMap(name -> context.pod(name).stream())
-            .filter(pod -> !(restartsUnreadyPod && needsRestartAnyway(context, pod)))
+            .filter(pod -> !(stopsUnreadyPod && needsRestartAnyway(context, pod)))
             .toList();
     // maxIgnorablePods must not hide the only evidence that the new revision cannot start.
     boolean isUnproven = updated.stream().noneMatch(ObservedPod::ready);

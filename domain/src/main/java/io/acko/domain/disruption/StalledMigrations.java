@@ -1,23 +1,22 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
- * Detects migrations that only a restart can resume, so that waiting for a stable cluster would
+ * Detects migrations that cannot finish by themselves, so that waiting for a stable cluster would
  * block the cure. Server 8.1.2 has two causes:
  *
  * <ul>
- *   <li>Nodes that joined with different replication factors keep their old partition maps until a
- *       member leaves. Making the factors equal does not help, and {@code recluster} is rejected.
+ *   <li>Nodes that met with different replication factors keep their old cluster keys and partition
+ *       maps until the membership changes. Making the factors equal does not help, and {@code
+ *       recluster} is rejected.
  *   <li>A node without free blocks acknowledges no migrated records until it restarts with more.
  * </ul>
  */
@@ -26,14 +25,11 @@ public final class StalledMigrations {
    * After each cluster change every cluster looks stalled for milliseconds, or seconds on a slow
    * host.
    */
-  static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
+  public static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
 
   static final String MESSAGE =
-      "no Aerospike node allows migrations. If this lasts for minutes, the nodes "
-          + "joined with different replication factors and one of them must restart. The "
-          + "operator restarts one if no node has changed since the cluster was last "
-          + "stable. Otherwise run kubectl delete pod on one pod, which loses the "
-          + "in-memory data that only this pod holds";
+      "no Aerospike node allows migrations. If this lasts for two minutes, the nodes "
+          + "met with different replication factors, and the operator makes them rejoin";
 
   /** How long the partitions that remain for a full node must stay the same. */
   private static final Duration NO_PROGRESS = Duration.ofSeconds(30);
@@ -43,7 +39,7 @@ public final class StalledMigrations {
   /** Returns whether every member serves, and only the restart of these pods can end a stall. */
   static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
 
-    return (isStalledWithAllReplicas(context) || awaitsFreeBlocks(context, pods))
+    return awaitsFreeBlocks(context, pods)
         && context.members().stream()
             .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent());
   }
@@ -66,57 +62,26 @@ public final class StalledMigrations {
   }
 
   /**
-   * Returns whether a stalled cluster is known to hold every replica: it has the last stable
-   * cluster key and no process has restarted since. A restart is then as safe as in a stable
-   * cluster.
+   * Returns whether all serving nodes have met and none allows migrations, which may be temporary.
+   * Their cluster keys differ if they met after a network partition.
    */
-  public static boolean isStalledWithAllReplicas(SafetyContext context) {
-    return context.members().size() > 1
-        && isStalled(context)
-        && all(
-            context,
-            node ->
-                node.membership()
-                    .stability()
-                    .known()
-                    .filter(StalledMigrations::isUnstable)
-                    .isPresent())
-        && all(context, node -> node.migrations().partitionGeneration().map(n -> n >= 0).is(true))
-        && MembershipChecks.migrations(context).isEmpty()
-        && matchesLastStable(context);
+  public static boolean isStalled(ObservedCluster observed) {
+    List<AerospikeEndpoint> servers = observed.servers();
+    return servers.size() > 1
+        && servers.stream()
+            .allMatch(
+                server ->
+                    observed
+                        .node(server.pod())
+                        .map(node -> isStalled(node, servers.size()))
+                        .is(true));
   }
 
-  private static boolean isUnstable(ClusterStableResponse stability) {
-    return stability instanceof ClusterStableResponse.Unstable;
-  }
-
-  private static boolean matchesLastStable(SafetyContext context) {
-    Map<String, Uid> pods = context.uids(context.members());
-    return context.operatorState().disruption().lostNodes().isEmpty()
-        && NodeLossChecks.lostNodes(context).isEmpty()
-        && context
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .filter(stable -> stable.pods().equals(pods))
-            .filter(
-                stable -> MembershipChecks.key(context).equals(Optional.of(stable.clusterKey())))
-            .isPresent();
-  }
-
-  /**
-   * Returns whether all nodes form one cluster and none allows migrations, which may be temporary.
-   */
-  static boolean isStalled(SafetyContext context) {
-    return !context.members().isEmpty()
-        && context.nodes().size() == context.members().size()
-        && all(context, node -> node.migrations().allowed().is(false))
-        && all(context, node -> node.membership().member().is(true))
-        && MembershipChecks.size(context).isEmpty()
-        && MembershipChecks.checkSameKey(context).isEmpty();
-  }
-
-  private static boolean all(SafetyContext context, Predicate<AerospikeNodeInfo> condition) {
-    return context.nodes().stream().allMatch(condition);
+  private static boolean isStalled(AerospikeNodeInfo node, int size) {
+    return node.migrations().allowed().is(false)
+        && node.membership().member().is(true)
+        && node.namespaces()
+            .map(all -> all.values().stream().anyMatch(one -> one.clusterSize().is(size)))
+            .is(true);
   }
 }

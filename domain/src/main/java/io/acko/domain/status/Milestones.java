@@ -10,6 +10,9 @@ import java.util.Optional;
  * @param readinessChange when the cluster last became ready or unready
  * @param restartStart present from the first pod of a rolling restart until the cluster is stable
  *     after the last
+ * @param stallStart since when no node has allowed migrations
+ * @param noLossSince the last loss of records, or else when this status began. Backups compare it
+ *     to find a loss between them
  * @param bootstrapEnded empty if the spec has no {@code bootstrap}
  * @param hasMonitoringObjects whether a ServiceMonitor or PrometheusRule may exist. They are not
  *     watched
@@ -17,9 +20,17 @@ import java.util.Optional;
 public record Milestones(
     Optional<Instant> readinessChange,
     Optional<Instant> restartStart,
+    Optional<Instant> stallStart,
+    Optional<Instant> noLossSince,
     Optional<Boolean> bootstrapEnded,
     boolean hasMonitoringObjects) {
   /** Nothing is recorded. */
   public static final Milestones NONE =
-      new Milestones(Optional.empty(), Optional.empty(), Optional.empty(), false);
+      new Milestones(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          false);
 }

@@ -3,9 +3,8 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,21 +27,24 @@ class StalledMigrationsTest {
     return cluster;
   }
 
-  /** Returns the pods that are disrupted within the given time. */
+  /** Returns the pods that are made to rejoin within the given time. */
   private static List<String> taken(TestCluster cluster, Duration within) {
     List<String> taken = new ArrayList<>();
     for (long second = 0; second < within.toSeconds() && taken.isEmpty(); second += 10) {
-      cluster.reconcile().plan().steps().stream()
-          .filter(WriteStep::disrupts)
-          .filter(step -> step.target().kind() == ObjectKind.POD)
-          .forEach(step -> taken.add(step.target().name()));
+      for (WriteStep step : cluster.reconcile().plan().steps()) {
+        assertThat(step.disrupts()).isFalse();
+        if (step instanceof WriteStep.SendInfoCommands send
+            && send.commands().contains(AdminCommand.resetHeartbeat())) {
+          send.nodes().forEach(node -> taken.add(node.pod()));
+        }
+      }
       cluster.later(Duration.ofSeconds(10));
     }
     return taken;
   }
 
   @Test
-  void restartsOnePodToResumeMigrations() {
+  void oneNodeRejoinsWithoutRestart() {
     assertThat(taken(frozen(TestCluster.stable(3)), LONG)).containsExactly("demo-0-0");
   }
 
@@ -56,28 +58,16 @@ class StalledMigrationsTest {
     assertThat(taken(frozen(cluster), Duration.ofSeconds(110))).as("restarted").isEmpty();
   }
 
-  /** In each case it is unknown whether all replicas exist or the cluster is stalled. */
+  /** In each case it is unknown whether the cluster is stalled. */
   @Test
-  void requiresUnchangedLastStableState() {
+  void requiresStallOnEveryNode() {
     Map<String, Consumer<TestCluster>> doubts =
         Map.ofEntries(
-            fact("another key", "statistics/cluster_key", "5EEE", true),
-            fact("one of another key", "statistics/cluster_key", "5EEE", false),
             fact("one may migrate", "statistics/migrate_allowed", "true", false),
-            fact("one calls it stable", "cluster-stable", TestCluster.KEY, false),
-            fact("partitions wait", "statistics/migrate_partitions_remaining", "1", false),
-            fact("members are missed", "statistics/cluster_integrity", "false", false),
             fact("one is in no cluster", "statistics/cluster_is_member", "false", false),
-            fact("a smaller cluster", "statistics/cluster_size", "2", true),
-            fact("no map yet", "partition-generation", "-1", false),
-            fact("one copy", "namespace/test/effective_replication_factor", "1", true),
+            fact("one has not met all", "namespace/test/ns_cluster_size", "2", false),
             fact("unequal factors", "namespace/test/replication-factor", "3", false),
-            Map.entry("silence", cluster -> cluster.pod("demo-0-1").unreachable()),
-            fact("a new process", "statistics/uptime", "5", false),
-            Map.entry("a new pod", cluster -> frozen(again(cluster))),
-            Map.entry(
-                "no stable state was observed",
-                cluster -> cluster.operatorState(PersistedOperatorState.EMPTY)));
+            Map.entry("silence", cluster -> cluster.pod("demo-0-1").unreachable()));
     doubts.forEach(
         (name, doubt) -> {
           TestCluster cluster = frozen(TestCluster.stable(3));
@@ -86,9 +76,12 @@ class StalledMigrationsTest {
         });
   }
 
-  private static TestCluster again(TestCluster cluster) {
-    cluster.addPod("demo-0-1", 0, TestCluster.KEY);
-    return cluster;
+  @Test
+  void endsStallOfClustersThatMetAfterAPartition() {
+    TestCluster cluster = frozen(TestCluster.stable(3));
+    cluster.pod("demo-0-1").responses().set("statistics/cluster_key", "5EEE");
+
+    assertThat(taken(cluster, LONG)).containsExactly("demo-0-0");
   }
 
   private static Map.Entry<String, Consumer<TestCluster>> fact(
@@ -101,7 +94,7 @@ class StalledMigrationsTest {
   }
 
   @Test
-  void stallDoesNotBlockPendingRestart() {
+  void pendingRestartDoesNotBlockTheRejoin() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(taken(frozen(cluster), LONG)).hasSize(1);

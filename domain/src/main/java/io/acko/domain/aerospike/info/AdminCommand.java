@@ -7,6 +7,15 @@ import java.util.List;
 public sealed interface AdminCommand {
 
   /**
+   * Makes a node leave its cluster and rejoin it within two seconds. It keeps its records and its
+   * partition map meanwhile, and no setting changes (server 8.1.2).
+   */
+  static AdminCommand resetHeartbeat() {
+    return new SetConfig(
+        new SetConfigCommand("set-config:context=network;heartbeat.protocol=reset"));
+  }
+
+  /**
    * Changes one parameter or log level ({@code set-config}, {@code log-set}). The server responds
    * {@code ok} to some invalid values and treats them as 0.
    */

@@ -38,6 +38,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   static RollingRestartPlan of(SafetyContext safety) {
     ObservedCluster observed = safety.observed();
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
+    // Removing them needs a running node, so one of them has to start if there is no other pod.
+    boolean hasOtherPod = !safety.pods().values().stream().allMatch(PodFacts::isEmptySurplus);
     List<ObservedPod> due = new ArrayList<>();
     for (RackStatefulSet set : safety.topology().statefulSets()) {
       for (String name : set.pods().reversed()) {
@@ -52,6 +54,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             .filter(
                 _ ->
                     OrderedPodCreation.holdsUpLaterPod(observed, set, name)
+                        || !hasOtherPod
                         || !safety.facts(name).isEmptySurplus())
             .ifPresent(due::add);
       }

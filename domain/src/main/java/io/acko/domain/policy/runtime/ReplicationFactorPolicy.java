@@ -2,14 +2,13 @@ package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.CapacityChecks;
-import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.OrphanNodes;
 import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.disruption.StalledMigrations;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.ObservedMembership;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.WaitReason;
@@ -23,8 +22,12 @@ import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Sets a changed replication factor on all running Aerospike nodes before any pod starts with it.
@@ -52,24 +55,11 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     if (changes && !unknown.isEmpty()) {
       return waiting(unknown);
     }
-    if (others.size() == context.observed().servers().size() && isSplit(context)) {
-      return waiting(
-          List.of(
-              "they form separate clusters, and would stall if these merged during the change"));
-    }
+
     if (!others.isEmpty()) {
       return lackOfRoom(context).orElseGet(() -> setFactors(context, servers, others));
     }
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
-  }
-
-  private static boolean isSplit(ReconcileContext context) {
-    return context.observed().servers().stream()
-            .flatMap(server -> context.observed().clusterKey(server.pod()).known().stream())
-            .filter(key -> !key.equals(ObservedMembership.NO_CLUSTER))
-            .distinct()
-            .count()
-        > 1;
   }
 
   private static PolicyResult waiting(List<String> unknown) {
@@ -123,12 +113,10 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
             .filter(pod -> pod.isServerStarted() && !pod.terminating())
             .filter(pod -> OrphanNodes.isOrphan(context.observed(), pod.name()))
             .findFirst();
-    if (orphan.isPresent()) {
-      return replaceOrphan(context, orphan.get());
-    }
-    Optional<PolicyResult> resumeMigrations = resumeMigrations(context);
-    if (resumeMigrations.isPresent()) {
-      return resumeMigrations.get();
+    Optional<PolicyResult> repair =
+        resumeMigrations(context).or(() -> orphan.map(pod -> replaceOrphan(context, pod)));
+    if (repair.isPresent()) {
+      return repair.get();
     }
     return servers.needsRecluster()
         ? new PolicyResult.Apply(
@@ -141,31 +129,28 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Restarts one pod to resume stalled migrations. It picks the first, because the principal has
-   * the highest node ID.
+   * Makes one node rejoin, which ends a stall and stops no server. The principal, which has the
+   * highest node ID, would not.
    */
   private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
-    if (!StalledMigrations.isStalledWithAllReplicas(context.safety())) {
+    ObservedCluster observed = context.observed();
+    Instant start = context.resource().status().milestones().stallStart().orElse(context.now());
+    if (context.now().isBefore(start.plus(StalledMigrations.STALL_THRESHOLD))
+        || !StalledMigrations.isStalled(observed)) {
       return Optional.empty();
     }
-    ObservedPod first = context.observed().pods().getFirst();
-    DisruptionRequest request =
-        DisruptionRequest.restart(List.of(first.name()), RestartReason.CONFIG_CHANGED);
-    return switch (DisruptionGuard.check(context.safety(), request)) {
-      // The blocker may clear by itself, and other policies must not wait for it.
-      case SafetyResult.Unsafe _ -> Optional.empty();
-      case SafetyResult.Safe _ ->
-          Optional.of(
-              DisruptionPlanner.plan(
-                  context,
-                  request,
-                  "Restart of "
-                      + first.name()
-                      + " (to resume migrations that stalled on different replication factors)",
-                  List.of(
-                      DisruptionPlanner.restartStep(
-                          context, first, "resumes stalled migrations"))));
-    };
+    Function<AerospikeEndpoint, String> id =
+        server -> observed.node(server.pod()).flatMap(AerospikeNodeInfo::nodeId).known().orElse("");
+    AerospikeEndpoint lowest =
+        Collections.min(
+            observed.servers(), Comparator.comparing(id.andThen(String::length)).thenComparing(id));
+    return Optional.of(
+        new PolicyResult.Apply(
+            List.of(
+                new WriteStep.SendInfoCommands(
+                    context.names().self(),
+                    List.of(lowest),
+                    List.of(AdminCommand.resetHeartbeat())))));
   }
 
   private static PolicyResult replaceOrphan(ReconcileContext context, ObservedPod pod) {

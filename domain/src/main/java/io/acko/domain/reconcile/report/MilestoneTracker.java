@@ -1,7 +1,9 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.StalledMigrations;
 import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
@@ -28,8 +30,25 @@ final class MilestoneTracker {
             .restartStart()
             .or(() -> startedRestart(input).map(_ -> now))
             .filter(_ -> !isRestartFinished(input, health)),
+        before
+            .stallStart()
+            .filter(start -> !start.isAfter(now))
+            .or(() -> Optional.of(now))
+            .filter(_ -> StalledMigrations.isStalled(input.observed())),
+        lossTime(input).or(before::noLossSince).or(() -> Optional.of(now)),
         BootstrapState.of(input.inEffect()).map(BootstrapState::hasEnded),
         FeatureProblems.hasMonitoringObjects(input));
+  }
+
+  /** Unflushed writes and the records of a cache are no reason to keep older backups. */
+  private static Optional<Instant> lossTime(StatusInput input) {
+    LifecycleSettings lifecycle = input.inEffect().resource().spec().lifecycle();
+    return input
+        .operatorState()
+        .possibleDataLoss()
+        .filter(loss -> !loss.onlyRecentWrites())
+        .filter(loss -> !lifecycle.cacheNamespaces().containsAll(loss.namespaces()))
+        .map(loss -> loss.time().truncatedTo(ChronoUnit.SECONDS));
   }
 
   /** A recorded restart can still be cancelled, so it counts only once a pod has been removed. */

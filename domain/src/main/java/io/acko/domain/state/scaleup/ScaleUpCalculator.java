@@ -10,11 +10,14 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -129,11 +132,17 @@ public final class ScaleUpCalculator {
         .orElse(more);
   }
 
-  /** Counts the expected pods and the scaled-down pods that still exist. */
+  /** Counts the expected pods, and the scaled-down pods that still exist or may be brought back. */
   private static int occupiedSlots(RackTopology topology, ObservedCluster observed) {
-    List<String> expected = topology.pods();
-    long terminating =
-        observed.pods().stream().filter(pod -> !expected.contains(pod.name())).count();
-    return expected.size() + (int) terminating;
+    DisruptionState state = observed.resource().status().operatorState().disruption();
+    Set<String> pods = new TreeSet<>(topology.pods());
+    observed.pods().forEach(pod -> pods.add(pod.name()));
+    state.journal().active().stream()
+        .filter(Disruption::isScaleDown)
+        .forEach(entry -> pods.addAll(entry.pods().keySet()));
+    state
+        .scaleDownRollback()
+        .ifPresent(back -> pods.add(back.statefulSet() + "-" + (back.replicas() - 1)));
+    return pods.size();
   }
 }

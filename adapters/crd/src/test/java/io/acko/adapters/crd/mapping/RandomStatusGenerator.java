@@ -131,6 +131,8 @@ final class RandomStatusGenerator {
         new Milestones(
             maybe(this::time),
             maybe(this::time),
+            maybe(this::time),
+            maybe(this::time),
             maybe(random::nextBoolean),
             random.nextBoolean()));
   }

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.data.StoredRecord;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -32,6 +33,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final SimulatedClient client;
+  private final ExemptionOracle exemptions;
   private final OracleViolations violations;
   private Instant reconcileStart = Instant.EPOCH;
   private Instant lastChange = Instant.EPOCH;
@@ -41,11 +43,13 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
       ObjectStore store,
       SimulatedAerospike aerospike,
       SimulatedClient client,
+      ExemptionOracle exemptions,
       OracleViolations violations) {
     this.engine = engine;
     this.store = store;
     this.aerospike = aerospike;
     this.client = client;
+    this.exemptions = exemptions;
     this.violations = violations;
   }
 
@@ -108,6 +112,9 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
           .forEach(
               key -> onlyPlace.merge(key, place, (one, other) -> one.equals(other) ? one : ""));
     }
+    if (onlyPlace.entrySet().removeIf(one -> !one.getValue().isEmpty() && isTied(one.getKey()))) {
+      exemptions.use(Exemption.CLOCK_SKEW);
+    }
     claimed.forEach(
         (place, percent) -> {
           if (percent == 0 && onlyPlace.containsValue(place)) {
@@ -118,5 +125,21 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
                     + ", which has the last replica of a record");
           }
         });
+  }
+
+  /**
+   * After a write by a fast clock, later ones keep its time. Two sides of a partition can then give
+   * different values the same time and generation, and no migration makes them equal.
+   */
+  private boolean isTied(String key) {
+    List<StoredRecord> versions =
+        store.list(Kinds.POD).stream()
+            .flatMap(pod -> aerospike.server(pod.key()).stream())
+            .flatMap(
+                server -> server.nodeNamespace("test").flatMap(data -> data.record(key)).stream())
+            .distinct()
+            .toList();
+    return versions.size() > 1
+        && versions.stream().map(one -> one.at() + "/" + one.generation()).distinct().count() == 1;
   }
 }

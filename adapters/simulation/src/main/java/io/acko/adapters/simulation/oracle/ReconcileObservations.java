@@ -40,8 +40,8 @@ public final class ReconcileObservations implements OperatorListener {
   /** A result that is not saved applies from the next reconcile on. */
   private final Map<CircuitBreaker, CircuitBreaker> unsavedInThisReconcile = new TreeMap<>(unsaved);
 
-  /** The operator version in the last status write that did not succeed. */
-  private String writingBuild = "";
+  /** The operator version after the last upgrade, which the status may not show yet. */
+  private String currentBuild = "";
 
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
@@ -57,7 +57,7 @@ public final class ReconcileObservations implements OperatorListener {
     if (call instanceof IoRequest.UpdateStatus update
         && response instanceof IoResponse.Executed(var outcome)
         && !outcome.succeeded()) {
-      writingBuild = update.status().operatorVersion();
+
       of(key)
           .map(resource -> resource.status().breaker())
           .filter(stored -> !stored.equals(update.status().breaker()))
@@ -109,7 +109,7 @@ public final class ReconcileObservations implements OperatorListener {
 
   /** A reset that an upgrade has scheduled is at most a minute away. */
   private Duration longestWait(ClusterResource resource) {
-    return Stream.of(resource.status().operatorVersion(), writingBuild)
+    return Stream.of(resource.status().operatorVersion(), currentBuild)
             .map(build -> input(resource, build).scheduled())
             .anyMatch(resource.status().breaker().input()::equals)
         ? Duration.ofMinutes(1)
@@ -123,6 +123,7 @@ public final class ReconcileObservations implements OperatorListener {
   @Override
   public void upgradedFrom(String version) {
     formerBuilds.add(version);
+    currentBuild = version + "+";
   }
 
   /** Whether an operator upgrade has changed the input, so that a reset must be scheduled. */

@@ -125,7 +125,12 @@ final class OracleSet {
     add(
         env,
         new FaultToleranceOracle(
-            env.engine(), env.kubernetes().store(), env.aerospike(), client, violations));
+            env.engine(),
+            env.kubernetes().store(),
+            env.aerospike(),
+            client,
+            exemptions,
+            violations));
     return history;
   }
 

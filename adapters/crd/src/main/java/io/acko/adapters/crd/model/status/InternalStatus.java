@@ -25,6 +25,10 @@ record InternalStatus(
         Optional<Instant> readinessChangeTime,
     @JsonPropertyDescription("Start of the rolling restart that is in progress.")
         Optional<Instant> restartStartTime,
+    @JsonPropertyDescription("Time since which no node has allowed migrations.")
+        Optional<Instant> stallStartTime,
+    @JsonPropertyDescription("Time of the last loss of records, or else of the first status.")
+        Optional<Instant> noLossSince,
     @JsonPropertyDescription("Whether spec.bootstrap has ended. Absent without that field.")
         Optional<Boolean> bootstrapEnded,
     @JsonPropertyDescription("Whether a ServiceMonitor or PrometheusRule may exist.")
@@ -37,12 +41,19 @@ record InternalStatus(
         DisruptionStatus.of(status.operatorState()),
         milestones.readinessChange(),
         milestones.restartStart(),
+        milestones.stallStart(),
+        milestones.noLossSince(),
         milestones.bootstrapEnded(),
         milestones.hasMonitoringObjects());
   }
 
   Milestones toMilestones() {
     return new Milestones(
-        readinessChangeTime, restartStartTime, bootstrapEnded, hasMonitoringObjects);
+        readinessChangeTime,
+        restartStartTime,
+        stallStartTime,
+        noLossSince,
+        bootstrapEnded,
+        hasMonitoringObjects);
   }
 }

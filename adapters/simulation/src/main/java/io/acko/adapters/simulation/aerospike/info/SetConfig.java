@@ -33,6 +33,10 @@ final class SetConfig {
     if (context.isEmpty()) {
       return "ERROR:4:missing 'context'";
     }
+    if (command.parameter("heartbeat.protocol").equals(Optional.of("reset"))) {
+      mesh.resetHeartbeat(server);
+      return "ok";
+    }
     return switch (context.get()) {
       case "service", "network" -> apply(command, context.get());
       case "namespace" -> namespace(command);

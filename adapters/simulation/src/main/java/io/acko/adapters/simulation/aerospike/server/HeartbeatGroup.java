@@ -128,6 +128,14 @@ final class HeartbeatGroup {
     return "ok";
   }
 
+  /** Reforms even a stalled cluster after two seconds. On the principal it has no effect. */
+  void rejoin(Server server) {
+    if (cluster != null && cluster.principal() != server) {
+      passing.add(cluster);
+      plan(mesh.time().now() + 2_000);
+    }
+  }
+
   /** Re-evaluates the membership after one quantum. */
   void reconsider(Server server) {
     plan(mesh.time().now() + timings.quantum(server));

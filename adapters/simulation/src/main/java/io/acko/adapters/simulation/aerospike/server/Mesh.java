@@ -162,6 +162,11 @@ public final class Mesh {
         .orElse("ignored-by-non-principal");
   }
 
+  /** Makes a node rejoin its cluster. */
+  public void resetHeartbeat(Server server) {
+    server.heartbeatGroup().ifPresent(group -> group.rejoin(server));
+  }
+
   /**
    * Fails DNS lookups until the given time. Starting nodes find no seeds; existing connections are
    * unaffected.
