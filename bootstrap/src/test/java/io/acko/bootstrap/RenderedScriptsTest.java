@@ -76,7 +76,7 @@ class RenderedScriptsTest {
           // Each of these variables has several options, and sh has no arrays.
           new Suppression("SC2086", "-h \"$NODES\" $FORMAT_FLAGS $RATE_FLAGS"),
           new Suppression("SC2086", "-d \"$directory\" $FORMAT_FLAGS"),
-          new Suppression("SC2086", "$WRITE_FLAGS --retry-max-attempts"),
+
           // The script that lists backups sets no id, but never calls this shared function.
           new Suppression("SC2154", "\"read $URL/$id\" rclone hashsum"));
 

@@ -49,7 +49,7 @@ public final class BackupFixtures {
   /** Returns the status after 7 records were written to or read from {@link #LOCATION}. */
   public static BackupStatus completed(Uid cluster, Instant start) {
     BackupId id = new BackupId("20260601T110000Z-nightly-x");
-    BackupSummary backup = new BackupSummary(id, LOCATION, "8.1.2.0", 7, 100, List.of());
+    BackupSummary backup = new BackupSummary(id, LOCATION, "8.1.2.0", 7, 100, List.of(), List.of());
     return status(BackupPhase.COMPLETED, "", cluster, start, Optional.of(backup));
   }
 

@@ -148,6 +148,9 @@ public final class ReconcileBackup {
       if (write instanceof BackupWrite.UpdateStatus(var updated)
           && outcome instanceof StepOutcome.Done(var version)) {
         written = updated.withVersion(version);
+      } else if (write instanceof BackupWrite.Annotate
+          && outcome instanceof StepOutcome.Done(var version)) {
+        written = written.withVersion(version);
       }
     }
     return new Finished(plan.requeue());
@@ -156,6 +159,8 @@ public final class ReconcileBackup {
   private StepOutcome perform(BackupWrite write, BackupMetadata about) {
     return switch (write) {
       case BackupWrite.UpdateStatus(var resource) -> resources.updateStatus(resource);
+      case BackupWrite.Annotate(String name, String value) ->
+          resources.annotate(about, name, value);
       case BackupWrite.CreateJob(var manifest) -> jobs.create(manifest);
       case BackupWrite.DeleteJob(String name, var uid) ->
           jobs.delete(about.key().namespace(), name, uid);

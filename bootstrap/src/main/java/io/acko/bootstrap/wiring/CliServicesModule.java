@@ -14,6 +14,7 @@ import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
@@ -67,6 +68,7 @@ public final class CliServicesModule extends AbstractModule {
       ClusterEditor editor,
       PlanCluster plan,
       BackupClient backups,
+      @Named(KubernetesModule.UNCACHED) JobRepository jobs,
       KubernetesSession session) {
     return new CliServices(
         new ForceRetry(annotator),
@@ -74,6 +76,7 @@ public final class CliServicesModule extends AbstractModule {
         plan,
         records,
         backups,
+        jobs,
         session.namespace(),
         session::close);
   }

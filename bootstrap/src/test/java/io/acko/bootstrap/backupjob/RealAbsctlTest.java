@@ -15,6 +15,7 @@ import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.status.BackupSummary;
 import java.io.Writer;
@@ -200,7 +201,8 @@ class RealAbsctlTest {
     return new JobResult.Restored(
         List.of(
             new RestoredNamespace("test", written, expired, existed),
-            new RestoredNamespace("cache", 0, 0, 0)));
+            new RestoredNamespace("cache", 0, 0, 0)),
+        List.of());
   }
 
   @ParameterizedTest
@@ -219,20 +221,20 @@ class RealAbsctlTest {
     assertThat(runner.shell("rclone size --json --include '*.asb' " + directory))
         .contains("\"bytes\":" + backup.sizeBytes() + ",");
     assertThat(run(new JobTask.Find(Optional.empty()))).isEqualTo(new JobResult.Found(backup));
-    assertThat(run(new JobTask.Restore(backup.id(), nodes(), false)))
+    assertThat(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), false)))
         .isEqualTo(restored(1000, 0, 0));
     assertThat(info("namespace/test")).contains(";master_objects=1000;");
     assertThat(info("sindex-list:")).contains("indexname=by-n");
     assertThat(info("udf-list")).contains("one.lua");
-    assertThat(run(new JobTask.Restore(backup.id(), nodes(), false)))
+    assertThat(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), false)))
         .isEqualTo(restored(0, 0, 1000));
-    assertThat(run(new JobTask.Restore(backup.id(), nodes(), true)))
+    assertThat(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), true)))
         .isEqualTo(restored(1000, 0, 0));
   }
 
   @Test
   void backsUpAnEmptyCluster() throws Exception {
-    assertThat(run(new JobTask.Restore(backUp().id(), nodes(), false)))
+    assertThat(run(SampleJobs.restore(backUp().id(), nodes(), info("cluster-stable"), false)))
         .isEqualTo(restored(0, 0, 0));
   }
 
@@ -247,7 +249,8 @@ class RealAbsctlTest {
         .pollInterval(Duration.ofSeconds(2))
         .untilAsserted(
             () ->
-                assertThat(run(new JobTask.Restore(backup.id(), nodes(), true)))
+                assertThat(
+                        run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), true)))
                     .isEqualTo(restored(90, 10, 0)));
   }
 
@@ -257,22 +260,39 @@ class RealAbsctlTest {
     BackupSummary backup = backUp();
     replaceServer(0);
 
-    assertThat(failure(run(new JobTask.Restore(backup.id(), nodes(), false))))
+    assertThat(
+            failure(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), false))))
         .startsWith("PERMANENT RejectedByAerospike: Namespace test rejected 10 of 100");
   }
 
   @Test
-  void setIndexIsBackedUpOrExplained() throws Exception {
+  void setIndexIsRestoredWithTheOthers() throws Exception {
+    load(10, Duration.ofDays(1), "* i test items by-n N 1 n N\n");
     assumeTrue(
         info("sindex-create:namespace=test;set=items;indexname=all;indextype=set")
             .equalsIgnoreCase("ok"),
         "the server has no set indexes");
     await().untilAsserted(() -> assertThat(info("sindex-list:")).contains("indexname=all"));
 
-    assertThat(run(backup()))
-        .satisfiesAnyOf(
-            result -> assertThat(result).isInstanceOf(JobResult.BackedUp.class),
-            result -> assertThat(failure(result)).contains("PERMANENT", "spec.job.absctlImage"));
+    BackupSummary backup = backUp();
+    replaceServer(120);
+
+    assertThat(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), false)))
+        .isEqualTo(restored(10, 0, 0));
+    assertThat(info("sindex-list:")).contains("indexname=all", "indexname=by-n");
+  }
+
+  @Test
+  void restoresOnlyTheSelectedSet() throws Exception {
+    load(10, Duration.ofDays(1), "");
+    BackupId id = backUp().id();
+    replaceServer(120);
+    String key = info("cluster-stable");
+
+    assertThat(run(SampleJobs.restore(id, nodes(), key, false, "other set")))
+        .isEqualTo(restored(0, 0, 0));
+    assertThat(run(SampleJobs.restore(id, nodes(), key, false, "other", "items")))
+        .isEqualTo(restored(10, 0, 0));
   }
 
   @Test

@@ -75,7 +75,8 @@ final class SeaweedFs implements AutoCloseable {
         prefix,
         Optional.of("http://127.0.0.1:" + port),
         Optional.empty(),
-        Optional.of("keys"));
+        Optional.of("keys"),
+        Optional.empty());
   }
 
   BackupDestination destination(String bucket, String prefix) {

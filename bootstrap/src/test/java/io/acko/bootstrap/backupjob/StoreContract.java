@@ -37,6 +37,7 @@ abstract class StoreContract {
 
   JobRunner runner;
   BackupDestination destination;
+  JobTask.Lineage lineage = SampleJobs.LINEAGE;
 
   private final List<SimulatedServer> servers = new ArrayList<>();
   private volatile String keyOfLastNode = SampleJobs.CLUSTER_KEY;
@@ -71,6 +72,7 @@ abstract class StoreContract {
               case "cluster-stable:size=2;ignore-migrations=false" -> key.get();
               case "namespace/test" -> "effective_replication_factor=2;data_used_bytes=9000000000";
               case "namespace/cache" -> "effective_replication_factor=1;data_used_bytes=0";
+              case "sindex-list:b64=true", "udf-list" -> "";
               case "build" -> "8.1.1.1";
               default -> "ERROR:4:unrecognized command";
             });
@@ -88,7 +90,7 @@ abstract class StoreContract {
 
   JobResult attempt(String schedule, int day) throws Exception {
     JsonObject spec = JsonObject.of("note", AWKWARD);
-    return run(SampleJobs.backup(schedule, day, nodes(), SampleJobs.CLUSTER_KEY, spec));
+    return run(SampleJobs.backup(schedule, day, nodes(), SampleJobs.CLUSTER_KEY, spec, lineage));
   }
 
   BackupSummary backUp(String schedule, int day) throws Exception {
@@ -98,7 +100,7 @@ abstract class StoreContract {
   }
 
   JobResult restore(BackupId id) throws Exception {
-    return run(new JobTask.Restore(id, nodes(), false));
+    return run(SampleJobs.restore(id, nodes(), SampleJobs.CLUSTER_KEY, false));
   }
 
   static String failure(JobResult result) {
@@ -129,14 +131,16 @@ abstract class StoreContract {
                 13,
                 List.of(
                     new BackupSummary.Namespace("test", 100, 9_000_000_000L),
-                    new BackupSummary.Namespace("cache", 0, 0))));
+                    new BackupSummary.Namespace("cache", 0, 0)),
+                List.of()));
     assertThat(run(NEWEST)).isEqualTo(new JobResult.Found(backup));
     assertThat(restore(backup.id()))
         .isEqualTo(
             new JobResult.Restored(
                 List.of(
                     new JobResult.RestoredNamespace("test", 93, 7, 0),
-                    new JobResult.RestoredNamespace("cache", 0, 0, 0))));
+                    new JobResult.RestoredNamespace("cache", 0, 0, 0)),
+                List.of()));
     assertThat(runner.programs().resolve("restored")).exists();
     String text = runner.shell("rclone cat " + remote(backup.id() + "/manifest.json"));
     JsonObject manifest = JsonParser.parse(text.replace("\n", "")).orElseThrow().asMap();
@@ -226,18 +230,18 @@ abstract class StoreContract {
     BackupId running = new BackupId("20260109T000000Z-nightly-9-0");
     write(failed + "/owner.shop.nightly", "x");
     write(failed + "/test/0_test_1.asb", "x");
-    write(running + "/owner.shop.nightly", "x");
+    write(running + "/owner.shop.weekly", "x");
     BackupId other = backUp("night", 2).id();
     BackupId old = backUp("nightly", 3).id();
     BackupSummary newest = backUp("nightly", 4);
 
     assertThat(run(NEWEST)).isEqualTo(new JobResult.Found(newest));
-    assertThat(run(new JobTask.ListBackups("nightly")))
-        .isEqualTo(new JobResult.Listed(2, List.of(old, newest.id()), List.of(failed)));
+    assertThat(run(new JobTask.ListBackups("nightly", Optional.empty())))
+        .isEqualTo(new JobResult.Listed(2, List.of(old, newest.id()), Optional.empty()));
     for (BackupId kept : List.of(other, newest.id())) {
       assertThat(failure(run(new JobTask.Delete("nightly", List.of(kept))))).contains("was kept");
     }
-    JobTask delete = new JobTask.Delete("nightly", List.of(failed, old, running));
+    JobTask delete = new JobTask.Delete("nightly", List.of(old, running));
     assertThat(List.of(run(delete), run(delete))).containsOnly(new JobResult.Deleted());
     assertThat(files())
         .doesNotContain(failed.text(), old.text())

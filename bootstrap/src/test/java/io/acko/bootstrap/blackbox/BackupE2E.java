@@ -118,11 +118,12 @@ class BackupE2E {
       CliRunner.Result refused =
           cluster.acko("restore db --name one --backup manual --timeout 10m");
       assertThat(refused.code()).isEqualTo(1);
-      assertThat(refused.err()).contains("NamespaceNotEmpty", "overwrite");
+      assertThat(refused.err()).contains("NamespaceNotEmpty", "existingRecords");
 
       assertThat(
               cluster
-                  .acko("restore db --name two --backup manual --overwrite --timeout 10m")
+                  .acko(
+                      "restore db --name two --backup manual --existing-records Overwrite --timeout 10m")
                   .code())
           .isZero();
       data.assertIsIn(client);

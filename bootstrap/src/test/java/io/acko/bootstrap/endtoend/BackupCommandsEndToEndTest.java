@@ -91,10 +91,12 @@ class BackupCommandsEndToEndTest {
     schedule("nightly");
     assertResult("backup memory-3 --name b", 0, "is created");
 
-    assertResult("restore memory-3 --name a --backup b --overwrite", 0, "is created");
-    assertSpec("AerospikeRestore", "a", "backupName: b", "overwrite: true");
+    assertResult(
+        "restore memory-3 --name a --backup b --existing-records Overwrite", 0, "is created");
+    assertSpec("AerospikeRestore", "a", "backupName: b", "existingRecords: Overwrite");
     assertResult("restore memory-3 --name b --from pvc://nightly/" + ID + "/", 0, "is created");
-    assertSpec("AerospikeRestore", "b", "source: " + STORE, "backupId: " + ID, "overwrite: false");
+    assertSpec(
+        "AerospikeRestore", "b", "source: " + STORE, "backupId: " + ID, "existingRecords: Fail");
     assertResult("restore memory-3 --name c --schedule nightly", 0, "is created");
     assertSpec("AerospikeRestore", "c", "source: " + STORE, "job: {parallel: 4}");
   }

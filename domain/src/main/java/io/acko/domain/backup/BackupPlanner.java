@@ -92,7 +92,7 @@ public final class BackupPlanner {
         : Optional.empty();
   }
 
-  private static Optional<BackupStatus> transferStatus(BackupResource resource) {
+  static Optional<BackupStatus> transferStatus(BackupResource resource) {
     return switch (resource) {
       case BackupResource.Backup backup -> Optional.of(backup.status());
       case BackupResource.Restore restore -> Optional.of(restore.status());

@@ -3,8 +3,6 @@ package io.acko.domain.backup;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.disruption.BackupChecks;
-import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
@@ -14,9 +12,11 @@ import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
-import io.acko.domain.status.JobAttempts;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reconciles an AerospikeBackup. An attempt starts on a stable cluster, and its Job writes the
@@ -32,8 +32,7 @@ record BackupPolicy(
   }
 
   private BackupPlan next(ObservedCluster cluster) {
-    return superseded()
-        .or(() -> otherTransfer(cluster))
+    return otherTransfer(cluster)
         .map(this::report)
         .orElseGet(
             () ->
@@ -42,32 +41,6 @@ record BackupPolicy(
                   case Reading.Unknown<StableCluster>(String why) ->
                       report(job.waitingForCluster(why));
                 });
-  }
-
-  /**
-   * Scheduled backups that were copied without their status would all run again, and the retention
-   * would then replace the whole history with copies of the present state.
-   */
-  private Optional<JobProgress> superseded() {
-    JobAttempts attempts = backup.attempts();
-    if (attempts.count() > 0
-        || attempts.breaker().openCount() > 0
-        || !SchedulePolicy.hasScheduledName(backup)) {
-      return Optional.empty();
-    }
-    return observed
-        .othersOfCluster(BackupResource.Backup.class)
-        .filter(other -> other.scheduleName().equals(backup.scheduleName()))
-        .filter(SchedulePolicy::hasScheduledName)
-        .map(other -> other.metadata().name())
-        .filter(name -> name.compareTo(backup.metadata().name()) > 0)
-        .max(Comparator.naturalOrder())
-        .map(
-            name ->
-                job.failed(
-                    new Failure.Rejected(
-                        FailureReason.BACKUP_SUPERSEDED,
-                        "The schedule already has the later backup " + name)));
   }
 
   private Reading<StableCluster> stable(ObservedCluster cluster) {
@@ -80,6 +53,7 @@ record BackupPolicy(
   private Optional<JobProgress> otherTransfer(ObservedCluster cluster) {
     return observed
         .othersOfCluster(BackupResource.Restore.class)
+        .filter(restore -> restore.status().backup().isPresent())
         .filter(
             restore ->
                 RestorePolicy.isInProgress(restore, observed)
@@ -101,16 +75,30 @@ record BackupPolicy(
             backup.metadata().name(),
             backup.scheduleName(),
             observed.statusTime(),
-            backup.clusterName(),
-            cluster.nodes(),
-            cluster.key(),
+            cluster.servers(),
             cluster.namespaces(),
-            cluster.image(),
+            lineage(resource),
             resource.spec().document());
     JobProgress started = job.start(task, destination(), backup.spec().job(), JsonObject.EMPTY);
     return started.createsJob()
         ? report(started, backup.status().withAttempt(resource.uid(), observed.statusTime()))
         : report(started);
+  }
+
+  private JobTask.Lineage lineage(ClusterResource cluster) {
+    Instant since = cluster.status().milestones().noLossSince().orElse(observed.statusTime());
+    Function<BackupStatus, Instant> start = status -> status.startTime().orElse(Instant.MIN);
+    Optional<BackupStatus> restore =
+        observed
+            .othersOfCluster(BackupResource.Restore.class)
+            .filter(one -> one.spec().namespaces().isEmpty() && one.spec().sets().isEmpty())
+            .map(BackupResource.Restore::status)
+            .filter(status -> status.phase() == BackupPhase.COMPLETED)
+            .filter(status -> status.clusterUid().equals(Optional.of(cluster.uid())))
+            .filter(status -> !start.apply(status).isBefore(since))
+            .max(Comparator.comparing(start));
+    return new JobTask.Lineage(
+        cluster.uid(), since, restore, List.copyOf(cluster.spec().lifecycle().cacheNamespaces()));
   }
 
   private BackupPlan ended(JobResult result) {
@@ -120,7 +108,8 @@ record BackupPolicy(
     BackupSummary summary = stored.withLocation(destination().url(stored.id()));
     String message = "Backed up " + summary.records() + " records to " + summary.location();
     return report(
-        job.succeeded(BackupReason.BACKED_UP, message), backup.status().withBackup(summary));
+        job.succeeded(BackupReason.BACKED_UP, message, summary.warnings()),
+        backup.status().withBackup(summary));
   }
 
   /** It is present, because the spec was valid when the attempt started. */

@@ -17,6 +17,9 @@ public enum BackupReason {
   SUSPENDED("Suspended"),
   BACKUP_FAILED("BackupFailed"),
   BACKUP_OVERDUE("BackupOverdue"),
+  BACKUP_UNCONFIRMED("BackupUnconfirmed"),
+  COMPLETED_WITH_WARNINGS("CompletedWithWarnings"),
+  JOB_CANNOT_START("JobCannotStart"),
   RETENTION_APPLIED("RetentionApplied"),
   RETENTION_FAILED("RetentionFailed");
 

@@ -22,6 +22,9 @@ public sealed interface BackupWrite {
   /** Stores the status of the resource. It fails if the resource was read from a stale cache. */
   record UpdateStatus(BackupResource resource) implements BackupWrite {}
 
+  /** Sets an annotation of the resource. */
+  record Annotate(String name, String value) implements BackupWrite {}
+
   /** Creates the Job of an attempt that the status already records. */
   record CreateJob(JsonObject manifest) implements BackupWrite {}
 

@@ -131,6 +131,10 @@ final class JobAttemptPolicy {
       Function<ObservedCluster, BackupPlan> next,
       Function<JobResult, BackupPlan> ended,
       Function<JobProgress, BackupPlan> report) {
+    Optional<Failure> violation = ClusterBinding.violation(observed);
+    if (violation.isPresent()) {
+      return report.apply(failed(violation.get()));
+    }
     if (stored.activeJob().isPresent()) {
       return follow(ended, report);
     }
@@ -165,12 +169,7 @@ final class JobAttemptPolicy {
     List<JsonObject> pods = podsOf(job.get());
     return JobResults.of(job.get(), pods, observed.now())
         .map(ended)
-        .orElseGet(
-            () ->
-                report.apply(
-                    running(
-                        BackupReason.JOB_RUNNING,
-                        withLastFailure("Job " + name + activity(pods)))));
+        .orElseGet(() -> report.apply(activity(pods)));
   }
 
   /**
@@ -182,15 +181,21 @@ final class JobAttemptPolicy {
         : message;
   }
 
-  private static String activity(List<JsonObject> pods) {
-    return pods.stream()
-        .findFirst()
-        .flatMap(
-            pod ->
-                JobResults.problem(pod)
-                    .map(problem -> " cannot start: " + problem.text())
-                    .or(() -> JobResults.step(pod).map(step -> " is running step " + step)))
-        .orElse(" is waiting for its next container to start");
+  /** A Job that cannot start is shown as waiting, so that nothing waits for it. */
+  private JobProgress activity(List<JsonObject> pods) {
+    Optional<String> obstacle = JobResults.obstacle(observed.job());
+    if (obstacle.isPresent()) {
+      return running(
+              BackupReason.JOB_CANNOT_START, "Job " + name + " cannot start: " + obstacle.get())
+          .withState(JobProgress.State.WAITING);
+    }
+    String step =
+        pods.stream()
+            .findFirst()
+            .flatMap(JobResults::step)
+            .map(" is running step "::concat)
+            .orElse(" is waiting for its next container to start");
+    return running(BackupReason.JOB_RUNNING, withLastFailure("Job " + name + step));
   }
 
   /**
@@ -204,7 +209,8 @@ final class JobAttemptPolicy {
     }
     List<JsonObject> pods = observed.job().job().map(this::podsOf).orElse(List.of());
     return number() == stored.count()
-        && !pods.isEmpty()
+        && (observed.job().warning().filter(one -> one.reason().equals("FailedCreate")).isPresent()
+            || !pods.isEmpty())
         && pods.stream().allMatch(JobResults::hasNotStarted);
   }
 
@@ -260,11 +266,11 @@ final class JobAttemptPolicy {
     JsonObject manifest =
         JobManifest.of(
                 new BackupJob(
-                    owner.key().namespace(),
+                    observed.resource().cluster(),
                     name,
                     new BackupJob.Owner(owner.key().kind().kind(), owner.name(), owner.uid()),
                     destination,
-                    settings,
+                    settings.beside(observed.cluster().orElseThrow().resource().spec()),
                     observed.cluster().filter(one -> one.kubernetes().openShift()).isPresent(),
                     task))
             .overlaidBy(
@@ -284,12 +290,13 @@ final class JobAttemptPolicy {
         Requeue.at(observed.now().plus(MIN_POLL)));
   }
 
-  private static String purpose(JobTask task, BackupDestination destination) {
+  private String purpose(JobTask task, BackupDestination destination) {
     return switch (task) {
-      case JobTask.Backup backup -> "back up " + backup.clusterName() + " to " + destination.url();
+      case JobTask.Backup _ ->
+          "back up " + observed.resource().clusterName() + " to " + destination.url();
       case JobTask.Find _ -> "look for the backup in " + destination.url();
       case JobTask.Restore restore -> "restore " + destination.url(restore.backup());
-      case JobTask.ListBackups _ -> "list the backups in " + destination.url();
+      case JobTask.ListBackups _, JobTask.Describe _ -> "list the backups in " + destination.url();
       case JobTask.Delete delete -> "delete " + delete.backups() + " from " + destination.url();
     };
   }
@@ -336,9 +343,13 @@ final class JobAttemptPolicy {
   }
 
   /** Records the success of the active Job, and deletes it. */
-  JobProgress succeeded(BackupReason reason, String message) {
+  JobProgress succeeded(BackupReason plain, String result, List<String> warnings) {
+    BackupReason reason = warnings.isEmpty() ? plain : BackupReason.COMPLETED_WITH_WARNINGS;
+    ClusterEvent.Severity severity =
+        warnings.isEmpty() ? ClusterEvent.Severity.NORMAL : ClusterEvent.Severity.WARNING;
+    String message = warnings.stream().reduce(result, (text, warning) -> text + ". " + warning);
     List<BackupWrite> writes = new ArrayList<>();
-    writes.add(event(ClusterEvent.Severity.NORMAL, reason.text(), message, stored.count()));
+    writes.add(event(severity, reason.text(), message, stored.count()));
     writes.addAll(delete());
     return new JobProgress(
         JobProgress.State.SUCCEEDED,

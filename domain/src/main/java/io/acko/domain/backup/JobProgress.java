@@ -105,6 +105,7 @@ record JobProgress(
     if (!updated.equals(observed.resource())) {
       all.add(new BackupWrite.UpdateStatus(updated));
     }
+    ClusterBinding.write(observed).ifPresent(all::add);
     all.addAll(writes);
     if (!updated.metadata().retryTokens().isEmpty()) {
       all.add(new BackupWrite.RemoveRetryTokens());

@@ -18,6 +18,8 @@ import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -74,15 +76,7 @@ record RestorePolicy(
     if (restore.status().phase() == BackupPhase.COMPLETED) {
       return job.done().plan(restore, observed);
     }
-    // The Job finds the nodes by name, and must not write to a new cluster with the same name.
-    if (restore.status().clusterUid().isPresent()
-        && observed.cluster().filter(cluster -> hasWrittenTo(restore, cluster)).isEmpty()) {
-      return report(
-          failed(
-              FailureReason.CLUSTER_DELETED,
-              "AerospikeCluster " + restore.clusterName() + " was deleted during the restore"),
-          restore.status().withoutAttempt());
-    }
+
     return job.advance(this::next, this::ended, this::report);
   }
 
@@ -144,7 +138,17 @@ record RestorePolicy(
       return report(job.waitingForCluster(disruption.get()));
     }
     boolean repeated = hasWrittenTo(restore, cluster.observed());
-    for (BackupSummary.Namespace namespace : backup.namespaces()) {
+    RestoreSpec spec = restore.spec();
+    List<String> stored = backup.namespaces().stream().map(BackupSummary.Namespace::name).toList();
+    List<String> names = spec.namespaces().isEmpty() ? stored : spec.namespaces();
+    if (!stored.containsAll(names)) {
+      return report(
+          failed(
+              FailureReason.INVALID_SPEC,
+              "spec.namespaces is %s, but the backup has only %s".formatted(names, stored)));
+    }
+    for (String name : names) {
+      BackupSummary.Namespace namespace = backup.namespaces().get(stored.indexOf(name));
       Optional<JobProgress> blocker = check(namespace, cluster, repeated);
       if (blocker.isPresent()) {
         return report(blocker.get());
@@ -152,7 +156,8 @@ record RestorePolicy(
     }
     JobProgress started =
         start(
-            new JobTask.Restore(backup.id(), cluster.nodes(), restore.spec().overwrite()),
+            new JobTask.Restore(
+                backup.id(), cluster.servers(), names, spec.sets(), spec.existingRecords()),
             source,
             JsonObject.build().put(CLUSTER_KEY, cluster.key()).put(REPEATED, repeated).build());
     return started.createsJob()
@@ -175,12 +180,13 @@ record RestorePolicy(
               .formatted(name, String.join(", ", cluster.namespaces())));
     }
     Optional<Long> records = cluster.records(name).known();
-    Optional<Boolean> room =
-        CapacityChecks.hasRoomFor(cluster.onNodes(name).toList(), namespace.dataBytes());
+    // The manifest has no size for a set.
+    long bytes = restore.spec().sets().isEmpty() ? namespace.dataBytes() : 0;
+    Optional<Boolean> room = CapacityChecks.hasRoomFor(cluster.onNodes(name).toList(), bytes);
     if (records.isEmpty() || room.isEmpty()) {
       return Optional.of(job.waitingForCluster("the usage of namespace " + name + " is unknown"));
     }
-    if (records.get() > 0 && namespace.records() > 0 && !repeated && !restore.spec().overwrite()) {
+    if (records.get() > 0 && namespace.records() > 0 && !repeated && expectsNoRecords()) {
       return failure(
           FailureReason.NAMESPACE_NOT_EMPTY,
           "Namespace %s already has %d records".formatted(name, records.get()));
@@ -205,7 +211,11 @@ record RestorePolicy(
                       whenStable(
                           cluster, this::waitingToCount, stable -> report(count(restored, stable))))
               .orElseGet(() -> report(waitingToCount("the cluster does not exist")));
-      case JobResult.Failed _, JobResult.BackedUp _, JobResult.Listed _, JobResult.Deleted _ ->
+      case JobResult.Failed _,
+          JobResult.BackedUp _,
+          JobResult.Listed _,
+          JobResult.Described _,
+          JobResult.Deleted _ ->
           report(job.failed(result));
     };
   }
@@ -220,7 +230,8 @@ record RestorePolicy(
                     job.succeeded(
                             BackupReason.BACKUP_FOUND,
                             "Found %d records in %s"
-                                .formatted(summary.records(), summary.location()))
+                                .formatted(summary.records(), summary.location()),
+                            List.of())
                         .withState(JobProgress.State.WAITING),
                     restore.status().withBackup(summary)))
         .orElseGet(() -> report(waitingForSource()));
@@ -231,7 +242,7 @@ record RestorePolicy(
         "There is no complete backup in "
             + restore.spec().source().map(BackupDestination::url).orElse("the store");
     return restore.spec().allowNoBackup()
-        ? job.succeeded(BackupReason.NO_BACKUP_FOUND, message)
+        ? job.succeeded(BackupReason.NO_BACKUP_FOUND, message, List.of())
         : failed(FailureReason.BACKUP_NOT_FOUND, message);
   }
 
@@ -266,14 +277,43 @@ record RestorePolicy(
                 .formatted(namespace.name(), records.get(), expected));
       }
     }
-    return job.succeeded(
-        BackupReason.RESTORED,
-        restored.namespaces().stream()
+    return result(restored);
+  }
+
+  /** Records that the first attempt finds in an empty namespace can only be those of clients. */
+  private JobProgress result(JobResult.Restored restored) {
+    BackupSummary backup = restore.status().backup().orElseThrow();
+    List<JobResult.RestoredNamespace> all = restored.namespaces();
+    long written = all.stream().mapToLong(JobResult.RestoredNamespace::written).sum();
+    long existed = all.stream().mapToLong(JobResult.RestoredNamespace::existed).sum();
+    String counts =
+        all.stream()
             .map(
                 one ->
                     "%s: %d records written, %d already existed, %d expired"
                         .formatted(one.name(), one.written(), one.existed(), one.expired()))
-            .collect(Collectors.joining("; ", "Restored namespace ", "")));
+            .collect(Collectors.joining("; "));
+    List<String> warnings = new ArrayList<>(backup.warnings());
+    warnings.addAll(restored.warnings());
+    if (existed > 0 && expectsNoRecords()) {
+      if (!job.notes().isTrue(REPEATED)) {
+        return failed(
+            FailureReason.NAMESPACE_NOT_EMPTY,
+            "Clients wrote records during the restore, and those were kept (" + counts + ")");
+      }
+      warnings.add("The existing records are from an earlier attempt, unless clients wrote them");
+    }
+    if (written + existed == 0 && !restore.spec().sets().isEmpty()) {
+      warnings.add("The backup has no live record of the sets " + restore.spec().sets());
+    }
+    return job.succeeded(
+        BackupReason.RESTORED,
+        "Restored %d records from %s (%s)".formatted(written, backup.location(), counts),
+        warnings);
+  }
+
+  private boolean expectsNoRecords() {
+    return restore.spec().existingRecords() == RestoreSpec.ExistingRecords.FAIL;
   }
 
   private BackupPlan whenStable(

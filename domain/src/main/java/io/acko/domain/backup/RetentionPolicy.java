@@ -21,67 +21,48 @@ final class RetentionPolicy {
 
   private RetentionPolicy() {}
 
-  /**
-   * Returns the newest completed backup that has records. Only older ones are deleted, so nothing
-   * is deleted while the cluster is empty.
-   */
-  static Optional<BackupId> newest(BackupResource.Schedule schedule, BackupObservation observed) {
-    return completed(schedule, observed)
-        .filter(summary -> summary.records() > 0)
-        .map(BackupSummary::id)
-        .max(Comparator.naturalOrder());
-  }
-
-  /** Treats backups without records like failed attempts, so that they displace no other backup. */
-  static JobResult.Listed withoutEmpty(
-      JobResult.Listed listed, BackupResource.Schedule schedule, BackupObservation observed) {
-    List<BackupId> empty =
-        completed(schedule, observed)
-            .filter(summary -> summary.records() == 0)
-            .map(BackupSummary::id)
-            .toList();
-    return new JobResult.Listed(
-        listed.completeCount() - empty.size(),
-        listed.complete().stream().filter(id -> !empty.contains(id)).toList(),
-        Stream.concat(
-                listed.incomplete().stream(), listed.complete().stream().filter(empty::contains))
-            .toList());
-  }
-
-  private static Stream<BackupSummary> completed(
-      BackupResource.Schedule schedule, BackupObservation observed) {
-    return SchedulePolicy.backups(schedule, observed)
-        .filter(
-            backup -> backup.spec().destination().equals(schedule.spec().backup().destination()))
-        .flatMap(backup -> backup.status().backup().stream());
-  }
-
   /** Returns a value that changes whenever the retention has to be applied again. */
   static Optional<String> trigger(BackupResource.Schedule schedule, BackupObservation observed) {
-    return newest(schedule, observed)
-        .filter(_ -> schedule.spec().retention().isSet())
-        .map(id -> id + "/" + schedule.metadata().generation());
+    return Stream.concat(
+            SchedulePolicy.backups(schedule, observed)
+                .flatMap(backup -> backup.status().backup().stream())
+                .map(BackupSummary::id)
+                .max(Comparator.naturalOrder())
+                .stream(),
+            confirmed(schedule).stream())
+        .map(id -> id + "/")
+        .reduce(String::concat)
+        .map(ids -> ids + schedule.metadata().generation());
+  }
+
+  /** Returns the backup that a person has confirmed. */
+  static Optional<BackupId> confirmed(BackupResource.Schedule schedule) {
+    return BackupId.parse(
+        schedule.metadata().annotations().getOrDefault(BackupScheduleSpec.CONFIRM, ""));
   }
 
   /**
-   * Returns the expired backups and the remains of failed attempts, but never the newest backup.
+   * Returns the expired backups, but never the last good one, and none while a newer one is
+   * unconfirmed.
    */
   static List<BackupId> select(
-      BackupScheduleSpec.Retention retention,
-      JobResult.Listed listed,
-      BackupId newest,
-      Instant now) {
+      BackupScheduleSpec.Retention retention, JobResult.Listed listed, Instant now) {
+    if (listed.unconfirmed().isPresent()) {
+      return List.of();
+    }
     int surplus = retention.maxCount().map(kept -> listed.completeCount() - kept).orElse(0);
     Instant oldestKept = retention.maxAge().map(now::minus).orElse(Instant.MIN);
     List<BackupId> complete = listed.complete();
-    Stream<BackupId> expired =
-        IntStream.range(0, Math.min(complete.size(), listed.completeCount() - 1))
-            .filter(
-                index -> index < surplus || complete.get(index).startedAt().isBefore(oldestKept))
-            .mapToObj(complete::get);
-    return Stream.concat(expired, listed.incomplete().stream())
-        .filter(id -> id.compareTo(newest) < 0)
+    return IntStream.range(0, Math.min(complete.size(), listed.completeCount() - 1))
+        .filter(index -> index < surplus || complete.get(index).startedAt().isBefore(oldestKept))
+        .mapToObj(complete::get)
+        .filter(id -> complete.stream().anyMatch(newer -> isBetween(newer, id, now)))
         .toList();
+  }
+
+  /** A backup that a wrong clock has dated in the future replaces no other. */
+  private static boolean isBetween(BackupId backup, BackupId older, Instant now) {
+    return backup.compareTo(older) > 0 && !backup.startedAt().isAfter(now);
   }
 
   /** Removes the backups that a restore still needs, or would need for a retry. */

@@ -5,7 +5,6 @@ import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
@@ -14,6 +13,7 @@ import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
+import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -51,20 +50,11 @@ record SchedulePolicy(
         .filter(backup -> backup.scheduleName().equals(Optional.of(schedule.metadata().name())));
   }
 
-  /** Returns whether a backup is named after its schedule and a scheduled time. */
-  static boolean hasScheduledName(BackupResource.Backup backup) {
-    return backup
-        .scheduleName()
-        .filter(
-            schedule -> backup.metadata().name().matches(Pattern.quote(schedule) + "-[0-9]{12}"))
-        .isPresent();
-  }
-
   BackupPlan plan() {
-    return job.advance(this::retain, this::ended, this::report);
+    return job.advance(_ -> retain(), this::ended, this::report);
   }
 
-  private BackupPlan retain(ObservedCluster cluster) {
+  private BackupPlan retain() {
     if (schedule.spec().suspend() || observed.rejection().isPresent()) {
       return report(job.done());
     }
@@ -72,30 +62,21 @@ record SchedulePolicy(
     Optional<String> applied = schedule.status().retentionAppliedFor();
     List<BackupId> pending = RetentionPolicy.withoutRestored(pending(), observed);
     if (!pending.isEmpty()) {
-      return report(
-          start(cluster, new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
+      return report(start(new JobTask.Delete(name, pending), JsonObject.EMPTY), applied, pending);
     }
     JobProgress progress =
         RetentionPolicy.trigger(schedule, observed)
             .filter(trigger -> !applied.equals(Optional.of(trigger)))
             .map(
                 trigger ->
-                    start(cluster, new JobTask.ListBackups(name), JsonObject.of(TRIGGER, trigger)))
+                    start(
+                        new JobTask.ListBackups(name, RetentionPolicy.confirmed(schedule)),
+                        JsonObject.of(TRIGGER, trigger)))
             .orElseGet(job::done);
     return report(progress, applied, pending);
   }
 
-  /** A running backup has no manifest yet, so it would be taken for a failed attempt. */
-  private JobProgress start(ObservedCluster cluster, JobTask task, JsonObject notes) {
-    if (cluster
-        .resource()
-        .status()
-        .operatorState()
-        .possibleDataLoss()
-        .filter(loss -> !loss.onlyRecentWrites())
-        .isPresent()) {
-      return job.waitingForCluster("it may have lost records that only the older backups have");
-    }
+  private JobProgress start(JobTask task, JsonObject notes) {
     BackupSpec backup = schedule.spec().backup();
     return job.waitingForRunningBackup()
         .orElseGet(() -> job.start(task, backup.destination().orElseThrow(), backup.job(), notes));
@@ -106,13 +87,14 @@ record SchedulePolicy(
       case JobResult.Listed listed -> listed(listed);
       case JobResult.Deleted _ ->
           report(
-              job.succeeded(BackupReason.RETENTION_APPLIED, "Deleted " + pending()),
+              job.succeeded(BackupReason.RETENTION_APPLIED, "Deleted " + pending(), List.of()),
               schedule.status().retentionAppliedFor(),
               List.of());
       case JobResult.Failed _,
           JobResult.BackedUp _,
           JobResult.Found _,
           JobResult.NoBackup _,
+          JobResult.Described _,
           JobResult.Restored _ ->
           report(job.failed(result));
     };
@@ -120,24 +102,18 @@ record SchedulePolicy(
 
   private BackupPlan listed(JobResult.Listed listed) {
     List<BackupId> selected =
-        RetentionPolicy.newest(schedule, observed)
-            .map(
-                newest ->
-                    RetentionPolicy.select(
-                        schedule.spec().retention(),
-                        RetentionPolicy.withoutEmpty(listed, schedule, observed),
-                        newest,
-                        observed.now()))
-            .map(all -> RetentionPolicy.withoutRestored(all, observed))
-            .orElse(List.of());
+        RetentionPolicy.withoutRestored(
+            RetentionPolicy.select(schedule.spec().retention(), listed, observed.now()), observed);
     boolean listAgain = !selected.isEmpty() && listed.complete().size() < listed.completeCount();
     return report(
         job.succeeded(
             BackupReason.RETENTION_APPLIED,
-            "Complete backups in the store: %d; directories to delete: %d"
-                .formatted(listed.completeCount(), selected.size())),
+            "Good backups in the store: %d; to delete: %d"
+                .formatted(listed.completeCount(), selected.size()),
+            listed.unconfirmed().map(this::howToConfirm).stream().toList()),
         job.notes().text(TRIGGER).filter(_ -> !listAgain),
-        selected);
+        selected,
+        listed.unconfirmed());
   }
 
   /** A selection is void after a spec change, which may have extended the retention. */
@@ -151,9 +127,17 @@ record SchedulePolicy(
     return report(retention, schedule.status().retentionAppliedFor(), pending());
   }
 
-  /** Adds the backups to create and delete to what was decided about the retention. */
   private BackupPlan report(
       JobProgress retention, Optional<String> applied, List<BackupId> pending) {
+    return report(retention, applied, pending, schedule.status().unconfirmed());
+  }
+
+  /** Adds the backups to create and delete to what was decided about the retention. */
+  private BackupPlan report(
+      JobProgress retention,
+      Optional<String> applied,
+      List<BackupId> pending,
+      Optional<UnconfirmedBackup> unconfirmed) {
     boolean active = !schedule.spec().suspend() && BackupPlanner.validate(observed).isEmpty();
     Optional<Instant> due = active ? due() : Optional.empty();
     Optional<Instant> next = observed.cron().apply(observed.now()).known().filter(_ -> active);
@@ -168,6 +152,13 @@ record SchedulePolicy(
     boolean served = exists || created.isPresent();
 
     JobProgress shown = health(retention, due.isPresent() && !served, next);
+    if (unconfirmed.isPresent()) {
+      shown =
+          shown.shownAs(
+              JobProgress.State.FAILED,
+              BackupReason.BACKUP_UNCONFIRMED.text(),
+              shown.message() + ". " + howToConfirm(unconfirmed.get()));
+    }
     BackupScheduleStatus before = schedule.status();
     BackupScheduleStatus status =
         new BackupScheduleStatus(
@@ -182,7 +173,8 @@ record SchedulePolicy(
                         .flatMap(backup -> backup.status().startTime().stream()))
                 .max(Comparator.naturalOrder()),
             applied,
-            pending);
+            pending,
+            unconfirmed);
     List<BackupWrite> writes = new ArrayList<>();
     created.map(this::creation).ifPresent(writes::add);
     if (observed.rejection().isEmpty()) {
@@ -274,6 +266,7 @@ record SchedulePolicy(
     }
     Optional<BackupResource.Backup> failed =
         inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED)
+            .filter(backup -> !backup.isCopy())
             .reduce((_, newer) -> newer)
             .filter(backup -> backup.status().phase() == BackupPhase.FAILED);
     if (failed.isPresent()) {
@@ -295,6 +288,18 @@ record SchedulePolicy(
         retention.state() == JobProgress.State.SUCCEEDED
             ? message
             : message + ". Retention: " + retention.message());
+  }
+
+  private String howToConfirm(UnconfirmedBackup backup) {
+    BackupKey key = schedule.metadata().key();
+    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep. If the present data is right, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
+        .formatted(
+            backup.describe(),
+            schedule.clusterName(),
+            key.namespace(),
+            key.name(),
+            BackupScheduleSpec.CONFIRM,
+            backup.id());
   }
 
   private static String describe(BackupResource.Backup backup) {

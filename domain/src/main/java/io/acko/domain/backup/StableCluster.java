@@ -9,6 +9,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +35,10 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
     return switch (DisruptionGuard.checkStable(cluster)) {
       case SafetyResult.Unsafe(var blockers) ->
           new Reading.Unknown<>(blockers.getFirst().message());
-      case SafetyResult.Safe(String key) -> withAllPartitions(observed, key, cluster.ignored());
+      case SafetyResult.Safe(String key) ->
+          state.disruption().lastStable().filter(last -> last.clusterKey().equals(key)).isPresent()
+              ? withAllPartitions(observed, key, cluster.ignored())
+              : new Reading.Unknown<>("its status does not say yet whether records were lost");
     };
   }
 
@@ -65,19 +69,16 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
         .orElse(new Reading.Known<>(cluster));
   }
 
-  /** Returns an image that a member runs. That of the spec may not exist. */
-  String image() {
-    return observed.pod(pods.getFirst()).orElseThrow().revision().image();
-  }
-
-  List<JobTask.Node> nodes() {
-    return observed.startedServers().stream()
-        .filter(server -> pods.contains(server.pod()))
-        .map(
-            server ->
-                new JobTask.Node(
-                    observed.resource().names().podAddress(server.pod()), server.port()))
-        .toList();
+  /** Returns the nodes, with an image that one of them runs. That of the spec may not exist. */
+  JobTask.Servers servers() {
+    ObjectNames names = observed.resource().names();
+    List<JobTask.Node> nodes =
+        observed.startedServers().stream()
+            .filter(server -> pods.contains(server.pod()))
+            .map(server -> new JobTask.Node(names.podAddress(server.pod()), server.port()))
+            .toList();
+    return new JobTask.Servers(
+        nodes, key, observed.pod(pods.getFirst()).orElseThrow().revision().image());
   }
 
   /**

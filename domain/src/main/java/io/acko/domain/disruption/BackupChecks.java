@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
@@ -39,7 +40,13 @@ public final class BackupChecks {
         : Optional.empty();
   }
 
+  /** A cluster that rejects writes does not wait: only a change that adds room is safe then. */
   static List<String> checkNoneRunning(SafetyContext context) {
+    if (context.nodes().stream()
+        .flatMap(node -> node.namespaces().known().stream())
+        .anyMatch(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))) {
+      return List.of();
+    }
     return context.observed().kubernetes().backups().stream()
         .filter(one -> !one.metadata().deleting())
         .flatMap(

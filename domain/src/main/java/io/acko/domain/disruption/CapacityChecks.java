@@ -216,7 +216,8 @@ public final class CapacityChecks {
 
   /**
    * Returns whether a namespace can hold the records of a backup; empty if a node did not report
-   * its storage. Existing records are assumed to be replaced.
+   * its storage. Existing records are assumed to be replaced. There is no margin, so that the
+   * cluster from which a backup was taken can restore it.
    *
    * @param nodes the namespace on each node
    * @param bytes the size of one replica of the records
@@ -239,7 +240,9 @@ public final class CapacityChecks {
                     !node.isFull()
                         && hasRoom(
                             Optional.of(node.storage()),
-                            node.replicationFactor().known().map(factor -> bytes * factor),
+                            node.replicationFactor()
+                                .known()
+                                .map(factor -> (long) (bytes * factor / UNEVENNESS)),
                             nodes.size())));
   }
 

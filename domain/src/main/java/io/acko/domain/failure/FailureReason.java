@@ -32,7 +32,7 @@ public enum FailureReason {
   NAMESPACE_NOT_EMPTY("NamespaceNotEmpty", FailureKind.PERMANENT),
   NAMESPACE_TOO_SMALL("NamespaceTooSmall", FailureKind.PERMANENT),
   CLUSTER_DELETED("ClusterDeleted", FailureKind.PERMANENT),
-  BACKUP_SUPERSEDED("BackupSuperseded", FailureKind.PERMANENT),
+  ALREADY_ACCEPTED("AlreadyAccepted", FailureKind.PERMANENT),
   STORE_UNAVAILABLE("StoreUnavailable", FailureKind.TRANSIENT),
   CLUSTER_CHANGED("ClusterChanged", FailureKind.TRANSIENT),
   JOB_FAILED("JobFailed", FailureKind.TRANSIENT),

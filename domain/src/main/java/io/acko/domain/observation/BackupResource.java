@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.spec.ClusterKey;
@@ -29,6 +30,15 @@ public sealed interface BackupResource {
       case Restore restore -> restore.status().attempts();
       case Schedule schedule -> schedule.status().attempts();
     };
+  }
+
+  /** Returns whether it is the copy of a resource, which does not run and has not really failed. */
+  default boolean isCopy() {
+    return attempts()
+        .breaker()
+        .opening()
+        .filter(open -> open.reason() == FailureReason.ALREADY_ACCEPTED)
+        .isPresent();
   }
 
   /** Returns the resource as it is after a write. */

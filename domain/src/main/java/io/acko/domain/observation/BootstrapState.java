@@ -96,11 +96,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
   private static BootstrapState completed(BackupStatus restore, BootstrapSettings settings) {
     return restore
         .backup()
-        .map(
-            backup ->
-                ended(
-                    "Restored",
-                    "Restored " + backup.records() + " records from " + backup.location()))
+        .map(_ -> ended("Restored", restore.detail().replaceFirst("^: ", "")))
         .orElseGet(
             () ->
                 ended(

@@ -8,11 +8,15 @@ import java.util.Optional;
  * The Job of a backup, restore or schedule, as the API server returns it.
  *
  * @param pods the pods of all of the resource's Jobs; they can outlive their Job
+ * @param warning the last warning about the Job while it has no pod, or about a pod that has
+ *     started no container
  */
-public record ObservedJob(Optional<JsonObject> job, List<JsonObject> pods) {
+public record ObservedJob(
+    Optional<JsonObject> job, List<JsonObject> pods, Optional<ObservedEvent> warning) {
 
   /** Neither a Job nor a pod exists. */
-  public static final ObservedJob NONE = new ObservedJob(Optional.empty(), List.of());
+  public static final ObservedJob NONE =
+      new ObservedJob(Optional.empty(), List.of(), Optional.empty());
 
   public ObservedJob {
     pods = List.copyOf(pods);

@@ -2,17 +2,16 @@ package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonObject;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Where backups are stored. Each backup is one directory below the prefix. */
 public sealed interface BackupDestination {
 
   /** Returns the destination for display, such as {@code s3://bucket/prefix}. */
   String url();
-
-  /** Returns the form that {@link #read} parses. */
-  JsonObject toJson();
 
   /** Returns the location of one backup for display. */
   default String url(BackupId backup) {
@@ -25,13 +24,15 @@ public sealed interface BackupDestination {
    * @param endpoint the URL of the store; absent for AWS
    * @param credentialsSecretName a Secret with the keys {@code AWS_ACCESS_KEY_ID} and {@code
    *     AWS_SECRET_ACCESS_KEY}; absent for workload identity
+   * @param caSecretName a Secret with the key {@code ca.crt}; absent for a public CA
    */
   record S3(
       String bucket,
       String prefix,
       Optional<String> endpoint,
       Optional<String> region,
-      Optional<String> credentialsSecretName)
+      Optional<String> credentialsSecretName,
+      Optional<String> caSecretName)
       implements BackupDestination {
     public S3 {
       prefix = normalize(prefix);
@@ -41,18 +42,19 @@ public sealed interface BackupDestination {
     public String url() {
       return "s3://" + normalize(bucket + "/" + prefix);
     }
+  }
 
+  /**
+   * A container of Azure Blob Storage.
+   *
+   * @param credentialsSecretName a Secret with the keys {@code AZURE_STORAGE_ACCOUNT} and {@code
+   *     AZURE_STORAGE_KEY}
+   */
+  record Azure(String container, String prefix, String endpoint, String credentialsSecretName)
+      implements BackupDestination {
     @Override
-    public JsonObject toJson() {
-      return JsonObject.of(
-          "s3",
-          JsonObject.build()
-              .put("bucket", bucket)
-              .putText("prefix", Optional.of(prefix).filter(text -> !text.isEmpty()))
-              .putText("endpoint", endpoint)
-              .putText("region", region)
-              .putText("credentialsSecretName", credentialsSecretName)
-              .build());
+    public String url() {
+      return "azure://" + normalize(container + "/" + prefix);
     }
   }
 
@@ -66,25 +68,18 @@ public sealed interface BackupDestination {
     public String url() {
       return "pvc://" + normalize(claimName + "/" + prefix);
     }
-
-    @Override
-    public JsonObject toJson() {
-      return JsonObject.of(
-          "pvc",
-          JsonObject.build()
-              .put("claimName", claimName)
-              .putText("prefix", Optional.of(prefix).filter(text -> !text.isEmpty()))
-              .build());
-    }
   }
 
-  /** Parses a destination; empty unless exactly one of {@code s3} and {@code pvc} is set. */
+  /** Parses a destination; empty unless exactly one kind of store is set. */
   static Optional<BackupDestination> read(JsonObject destination) {
-    Optional<JsonObject> s3 = destination.optionalMap("s3");
-    Optional<JsonObject> pvc = destination.optionalMap("pvc");
-    return s3.isPresent() == pvc.isPresent()
-        ? Optional.empty()
-        : s3.map(BackupDestination::readS3).or(() -> pvc.map(BackupDestination::readPvc));
+    List<BackupDestination> stores =
+        Stream.of(
+                destination.optionalMap("s3").map(BackupDestination::readS3),
+                destination.optionalMap("azure").map(BackupDestination::readAzure),
+                destination.optionalMap("pvc").map(BackupDestination::readPvc))
+            .flatMap(Optional::stream)
+            .toList();
+    return stores.stream().findAny().filter(_ -> stores.size() == 1);
   }
 
   private static BackupDestination readS3(JsonObject s3) {
@@ -93,7 +88,16 @@ public sealed interface BackupDestination {
         s3.text("prefix").orElse(""),
         s3.nonEmptyText("endpoint"),
         s3.nonEmptyText("region"),
-        s3.nonEmptyText("credentialsSecretName"));
+        s3.nonEmptyText("credentialsSecretName"),
+        s3.nonEmptyText("caSecretName"));
+  }
+
+  private static BackupDestination readAzure(JsonObject azure) {
+    return new Azure(
+        azure.text("container").orElse(""),
+        normalize(azure.text("prefix").orElse("")),
+        azure.text("endpoint").orElse(""),
+        azure.text("credentialsSecretName").orElse(""));
   }
 
   private static BackupDestination readPvc(JsonObject pvc) {

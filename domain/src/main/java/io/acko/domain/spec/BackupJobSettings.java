@@ -2,8 +2,13 @@ package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * {@code spec.job} of a backup, restore or schedule. Components of JSON type are Kubernetes
@@ -17,6 +22,8 @@ import java.util.Optional;
  * @param metadata labels and annotations of the pod
  * @param resources the resources of each container; they run one after the other
  * @param securityContext the pod's security context; its fields replace the defaults
+ * @param env further variables of the containers that access the store
+ * @param document the settings as they were written
  */
 public record BackupJobSettings(
     String absctlImage,
@@ -31,9 +38,12 @@ public record BackupJobSettings(
     JsonObject securityContext,
     JsonObject nodeSelector,
     JsonArray tolerations,
-    JsonArray imagePullSecrets) {
+    JsonArray imagePullSecrets,
+    JsonObject affinity,
+    JsonArray env,
+    JsonObject document) {
 
-  public static final String DEFAULT_ABSCTL_IMAGE = "aerospike/absctl:v1.1.0";
+  public static final String DEFAULT_ABSCTL_IMAGE = "aerospike/absctl:v1.1.1";
   public static final String DEFAULT_RCLONE_IMAGE = "rclone/rclone:1.73.3";
   public static final int DEFAULT_DEADLINE_SECONDS = 6 * 60 * 60;
   public static final int DEFAULT_PARALLEL = 1;
@@ -56,6 +66,41 @@ public record BackupJobSettings(
         job.map("securityContext"),
         job.map("nodeSelector"),
         job.list("tolerations"),
-        job.list("imagePullSecrets"));
+        job.list("imagePullSecrets"),
+        job.map("affinity"),
+        job.list("env"),
+        job);
+  }
+
+  /**
+   * Returns these settings with defaults under which a Job runs where the pods of a cluster run. A
+   * quota on limits admits only pods that have them, so the Job has those that the server has.
+   */
+  public BackupJobSettings beside(ClusterSpec cluster) {
+    PodSettings pod = cluster.pod();
+    Rack.PodOverrides rack = cluster.racks().getFirst().podOverrides();
+    JsonObject limited = pod.serverResources().map("limits");
+    JsonObject limits =
+        JsonObject.build()
+            .putText("cpu", limited.get("cpu").map(_ -> String.valueOf(parallel)))
+            .putText("memory", limited.get("memory").map(_ -> (parallel + 1) + "Gi"))
+            .build();
+    // Without requests, the kubelet would evict the pod before all others.
+    JsonObject requests = JsonObject.ofTexts(Map.of("cpu", "100m", "memory", "256Mi"));
+    JsonObjectBuilder job =
+        JsonObject.build()
+            .put("resources", JsonObject.of("requests", requests).with("limits", limits))
+            .put("nodeSelector", rack.nodeSelector().orElse(pod.nodeSelector()))
+            .put("tolerations", rack.tolerations().orElse(pod.tolerations()))
+            .put(
+                "affinity",
+                rack.affinity()
+                    .orElse(pod.affinity())
+                    .without("podAffinity")
+                    .without("podAntiAffinity"));
+    document.entries().forEach(job::put);
+    Set<JsonValue> secrets = new LinkedHashSet<>(imagePullSecrets.items());
+    secrets.addAll(pod.imagePullSecrets().items());
+    return read(job.put("imagePullSecrets", JsonArray.of(secrets)).build());
   }
 }

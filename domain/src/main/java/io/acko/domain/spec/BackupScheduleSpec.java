@@ -24,19 +24,16 @@ public record BackupScheduleSpec(
   /** Label of an AerospikeBackup: the name of the schedule whose retention may delete it. */
   public static final String LABEL = "acko.io/backup-schedule";
 
+  /** Annotation of a schedule: the ID of a backup whose data a person has confirmed. */
+  public static final String CONFIRM = "acko.io/confirm-backup";
+
   /**
    * {@code spec.retention}. A backup that exceeds either limit is deleted, unless it is the newest.
    *
    * @param maxCount the number of complete backups to keep
    * @param maxAge {@code maxAgeDays}: the age at which a backup is deleted
    */
-  public record Retention(Optional<Integer> maxCount, Optional<Duration> maxAge) {
-
-    /** Returns whether there is a limit. Without one, nothing is deleted from the store. */
-    public boolean isSet() {
-      return maxCount.isPresent() || maxAge.isPresent();
-    }
-  }
+  public record Retention(Optional<Integer> maxCount, Optional<Duration> maxAge) {}
 
   /** Parses a spec that has not been validated. */
   public static BackupScheduleSpec read(JsonObject spec) {

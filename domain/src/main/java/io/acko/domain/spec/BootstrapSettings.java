@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
@@ -7,14 +8,23 @@ import java.util.Optional;
  * {@code spec.bootstrap}: where a new cluster gets its data from.
  *
  * @param restoreFrom a {@link BackupDestination}, as the user wrote it
- * @param backupId the backup to restore; empty for the newest complete one, if there is one
+ * @param backupId the backup to restore; empty for the last good one, if there is one
  * @param job the {@link BackupJobSettings}, as the user wrote them
  */
-public record BootstrapSettings(JsonObject restoreFrom, Optional<String> backupId, JsonObject job) {
+public record BootstrapSettings(
+    JsonObject restoreFrom,
+    Optional<String> backupId,
+    JsonArray namespaces,
+    JsonArray sets,
+    JsonObject job) {
 
   static BootstrapSettings read(JsonObject bootstrap) {
     return new BootstrapSettings(
-        bootstrap.map("restoreFrom"), bootstrap.nonEmptyText("backupId"), bootstrap.map("job"));
+        bootstrap.map("restoreFrom"),
+        bootstrap.nonEmptyText("backupId"),
+        bootstrap.list("namespaces"),
+        bootstrap.list("sets"),
+        bootstrap.map("job"));
   }
 
   /** Returns the location for display. */
@@ -31,13 +41,17 @@ public record BootstrapSettings(JsonObject restoreFrom, Optional<String> backupI
         .put("source", restoreFrom)
         .putText("backupId", backupId)
         .put("allowNoBackup", mayStartEmpty && backupId.isEmpty())
+        .putUnlessEmpty("namespaces", namespaces)
+        .putUnlessEmpty("sets", sets)
         .putUnlessEmpty("job", job)
         .build();
   }
 
-  /** Returns whether a restore selects the same backup. */
+  /** Returns whether a restore selects the same records. */
   public boolean hasSourceOf(RestoreSpec restore) {
     return restore.source().equals(BackupDestination.read(restoreFrom))
-        && restore.backupId().map(BackupId::text).equals(backupId);
+        && restore.backupId().map(BackupId::text).equals(backupId)
+        && restore.namespaces().equals(namespaces.texts())
+        && restore.sets().equals(sets.texts());
   }
 }

@@ -1,6 +1,8 @@
 package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -8,9 +10,10 @@ import java.util.Optional;
  *
  * @param backupName an AerospikeBackup in the same namespace
  * @param source the {@code destination} to which the backup was written
- * @param backupId a backup at the source; empty for the newest complete one
+ * @param backupId a backup at the source; empty for the last good one of the cluster
  * @param allowNoBackup whether the restore completes without data if the source has no backup
- * @param overwrite whether a namespace may have records; those in the backup replace them
+ * @param namespaces the namespaces to restore; empty for all
+ * @param sets the sets to restore; empty for all records
  * @param document the spec as the user wrote it
  */
 public record RestoreSpec(
@@ -19,9 +22,26 @@ public record RestoreSpec(
     Optional<BackupDestination> source,
     Optional<BackupId> backupId,
     boolean allowNoBackup,
-    boolean overwrite,
+    ExistingRecords existingRecords,
+    List<String> namespaces,
+    List<String> sets,
     BackupJobSettings job,
     JsonObject document) {
+
+  /** What a restore does about records that the cluster already has. */
+  public enum ExistingRecords {
+    /** The namespaces must be empty. */
+    FAIL,
+    /** Only the missing records are restored. */
+    KEEP,
+    /** The records of the backup replace those with the same key. */
+    OVERWRITE;
+
+    /** Returns the name used in the Kubernetes API. */
+    public String text() {
+      return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** Parses a spec that has not been validated. */
   public static RestoreSpec read(JsonObject spec) {
@@ -32,7 +52,10 @@ public record RestoreSpec(
         // Not parsed: a malformed id must never be read as "the newest backup".
         spec.nonEmptyText("backupId").map(BackupId::new),
         spec.isTrue("allowNoBackup"),
-        spec.isTrue("overwrite"),
+        spec.choice("existingRecords", ExistingRecords.values(), ExistingRecords::text)
+            .orElse(ExistingRecords.FAIL),
+        spec.list("namespaces").texts(),
+        spec.list("sets").texts(),
         BackupJobSettings.read(spec.map("job")),
         spec);
   }

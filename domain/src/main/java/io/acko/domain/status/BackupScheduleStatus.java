@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param retentionAppliedFor identifies the newest backup and the spec for which the retention has
  *     been applied
  * @param pendingDeletions the backups that the retention has selected and not yet deleted
+ * @param unconfirmed the newest backup of the cluster in the store, unless it is good
  */
 public record BackupScheduleStatus(
     long observedGeneration,
@@ -26,7 +27,8 @@ public record BackupScheduleStatus(
     Optional<Instant> nextScheduleTime,
     Optional<Instant> lastSuccessfulTime,
     Optional<String> retentionAppliedFor,
-    List<BackupId> pendingDeletions) {
+    List<BackupId> pendingDeletions,
+    Optional<UnconfirmedBackup> unconfirmed) {
 
   /** The status of a schedule that has not been reconciled. */
   public static final BackupScheduleStatus NONE =
@@ -38,7 +40,8 @@ public record BackupScheduleStatus(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          Optional.empty());
 
   public BackupScheduleStatus {
     conditions = List.copyOf(conditions);

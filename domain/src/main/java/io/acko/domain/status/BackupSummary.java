@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param location the URL of its directory; empty in the result of a Job
  * @param sizeBytes the size of the compressed files
+ * @param warnings what the backup lacks, and whether a newer or this one is unconfirmed
  */
 public record BackupSummary(
     BackupId id,
@@ -15,7 +16,8 @@ public record BackupSummary(
     String serverVersion,
     long records,
     long sizeBytes,
-    List<Namespace> namespaces) {
+    List<Namespace> namespaces,
+    List<String> warnings) {
 
   /**
    * What the backup contains of one namespace.
@@ -29,6 +31,6 @@ public record BackupSummary(
   }
 
   public BackupSummary withLocation(String url) {
-    return new BackupSummary(id, url, serverVersion, records, sizeBytes, namespaces);
+    return new BackupSummary(id, url, serverVersion, records, sizeBytes, namespaces, warnings);
   }
 }

@@ -13,7 +13,7 @@ public enum Reason {
       "RecordsMayBeLost",
       Category.DATA_LOSS,
       "as many Aerospike nodes lost their storage as a namespace had replicas; this is reported for 24 hours",
-      "check the records and restore missing ones from a backup; this report ends 24 hours after the loss"),
+      "check the records and restore missing ones with acko restore --existing-records Keep; this report ends 24 hours after the loss"),
   RECENT_WRITES_MAY_BE_LOST(
       "RecentWritesMayBeLost",
       Category.DATA_LOSS,

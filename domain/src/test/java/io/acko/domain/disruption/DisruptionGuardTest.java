@@ -75,7 +75,7 @@ class DisruptionGuardTest {
         .podNames()
         .forEach(pod -> cluster.pod(pod).responses().set("statistics/migrate_allowed", "false"));
     assertThat(text(cluster, LAST_RESTARTS))
-        .contains("different replication factors", "kubectl delete pod");
+        .contains("different replication factors", "makes them rejoin");
   }
 
   @Test

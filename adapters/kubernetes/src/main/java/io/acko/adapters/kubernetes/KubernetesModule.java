@@ -225,6 +225,13 @@ public final class KubernetesModule extends AbstractModule {
     return new KubernetesJobRepository(api.forLeader(), mapper, KubernetesSettings.FIELD_MANAGER);
   }
 
+  /** For the CLI, which takes part in no leader election. */
+  @Provides
+  @Named(UNCACHED)
+  static JobRepository jobsOfUser(RestClient api, KubernetesFailureMapper mapper) {
+    return new KubernetesJobRepository(api, mapper, KubernetesSettings.FIELD_MANAGER);
+  }
+
   @Provides
   @Singleton
   static LeaderElectionLoop leadership(

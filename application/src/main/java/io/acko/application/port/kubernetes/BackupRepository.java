@@ -29,6 +29,9 @@ public interface BackupRepository {
   /** Replaces the status if the resource still has its UID and resource version. */
   StepOutcome updateStatus(BackupResource resource);
 
+  /** Sets an annotation if the resource still has its UID and resource version. */
+  StepOutcome annotate(BackupMetadata resource, String name, String value);
+
   /** Removes the force-reconcile annotations if they still have the values that were read. */
   StepOutcome removeRetryTokens(BackupMetadata resource);
 

@@ -6,7 +6,6 @@ import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
@@ -58,7 +57,7 @@ public abstract class BackupClientContract {
   private static JsonObject spec(String cluster) {
     return JsonObject.build()
         .put("clusterName", cluster)
-        .put("destination", new BackupDestination.Pvc("backups", "").toJson())
+        .put("destination", JsonObject.of("pvc", JsonObject.of("claimName", "backups")))
         .build();
   }
 }

@@ -56,7 +56,8 @@ public abstract class BackupRepositoryContract {
                   "8.1.2.0",
                   5_000_000_000L,
                   6_000_000_000L,
-                  List.of(new BackupSummary.Namespace("test", 7, 8)))),
+                  List.of(new BackupSummary.Namespace("test", 7, 8)),
+                  List.of())),
           true);
 
   protected abstract BackupRepository repository();
@@ -174,5 +175,16 @@ public abstract class BackupRepositoryContract {
     repository().record(backup, event);
 
     assertThat(eventReasons(key())).containsExactly("Started");
+  }
+
+  @Test
+  void annotatesOnlyTheVersionThatWasRead() {
+    BackupMetadata read = create().metadata();
+
+    assertThat(repository().annotate(read, "acko.io/note", ""))
+        .isInstanceOf(StepOutcome.Done.class);
+    assertThat(repository().annotate(read, "acko.io/note", "b"))
+        .isInstanceOf(StepOutcome.Conflict.class);
+    read(backup -> "".equals(backup.metadata().annotations().get("acko.io/note")));
   }
 }

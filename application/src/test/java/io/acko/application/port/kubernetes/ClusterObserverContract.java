@@ -12,7 +12,6 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
-import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
@@ -157,7 +156,7 @@ public abstract class ClusterObserverContract {
     String name = cluster.key().name();
     JsonObject spec =
         JsonObject.of("clusterName", name)
-            .with(locationField, new BackupDestination.Pvc("backups", "").toJson());
+            .with(locationField, JsonObject.of("pvc", JsonObject.of("claimName", "backups")));
     ObjectRef ref = new ObjectRef(ObjectKind.of(kind), name);
     environment()
         .create(

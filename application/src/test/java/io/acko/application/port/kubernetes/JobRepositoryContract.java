@@ -9,6 +9,7 @@ import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -33,7 +34,7 @@ public abstract class JobRepositoryContract {
         .create(
             JobManifest.of(
                 new BackupJob(
-                    namespace(),
+                    new ClusterKey(namespace(), "demo"),
                     NAME,
                     owner(),
                     new BackupDestination.Pvc("backups", ""),

@@ -10,6 +10,7 @@ import static io.acko.domain.admission.rules.ValidatedResourceKind.SCHEDULE;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RestoreSpec.ExistingRecords;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -49,7 +50,7 @@ final class BackupRules {
           ValidationRule.error(
                   "backup-location-ambiguous",
                   "spec.destination",
-                  "has both or neither of s3 and pvc",
+                  "has several or none of s3, azure and pvc",
                   "set exactly one of them",
                   input ->
                       locations(input)
@@ -61,8 +62,11 @@ final class BackupRules {
                   "spec.destination.s3.bucket",
                   "'{}' is not a valid bucket name",
                   "use the name alone, without s3:// or a path, and put the path in prefix",
-                  ifMissingOr(BUCKET.asMatchPredicate().negate())
-                      .in(input -> stores(input, "s3"), "bucket"))
+                  input ->
+                      Stream.concat(
+                              stores(input, "s3").map(s3 -> s3.at("bucket")),
+                              stores(input, "azure").map(azure -> azure.at("container")))
+                          .flatMap(ifMissingOr(BUCKET.asMatchPredicate().negate()).check()))
               .alsoForBackups(),
           ValidationRule.error(
                   "backup-prefix-malformed",
@@ -70,7 +74,7 @@ final class BackupRules {
                   "'{}' is not a valid directory",
                   "use at most 512 letters, digits, '.', '_', '-' and '/', without the segments . and ..",
                   ifText(PREFIX.asMatchPredicate().negate())
-                      .in(BackupRules::locations, "s3.prefix", "pvc.prefix"))
+                      .in(BackupRules::locations, "s3.prefix", "azure.prefix", "pvc.prefix"))
               .alsoForBackups(),
           // The value is not reported, because it may contain a password.
           ValidationRule.error(
@@ -79,8 +83,8 @@ final class BackupRules {
                   "is not an HTTP or HTTPS URL, or contains credentials or a query",
                   "use a URL such as https://s3.example.org:9000, and put credentials in a Secret",
                   input ->
-                      stores(input, "s3")
-                          .map(s3 -> s3.at("endpoint"))
+                      locations(input)
+                          .flatMap(one -> one.select("s3.endpoint", "azure.endpoint"))
                           .filter(
                               url ->
                                   url.text()
@@ -117,6 +121,8 @@ final class BackupRules {
                                   Stream.concat(locations(input), jobs(input))),
                           "backupName",
                           "s3.credentialsSecretName",
+                          "s3.caSecretName",
+                          "azure.credentialsSecretName",
                           "serviceAccountName"))
               .alsoForBackups(),
           ValidationRule.error(
@@ -174,6 +180,27 @@ final class BackupRules {
                   "remove one of them",
                   BackupRules::conflicts)
               .forKinds(RESTORE),
+          ValidationRule.error(
+                  "restore-existing-records-unknown",
+                  "spec.existingRecords",
+                  "'{}' is not known",
+                  "use Fail, Keep or Overwrite",
+                  FieldCheck.ifNotOneOf(ExistingRecords.values(), ExistingRecords::text))
+              .forKinds(RESTORE),
+          ValidationRule.error(
+                  "restore-set-malformed",
+                  "spec.**",
+                  "'{}' cannot be selected",
+                  "list each set by itself; absctl cannot select a name with a comma",
+                  ifMissingOr(name -> name.contains(",")).at("sets[*]", "bootstrap.sets[*]"))
+              .forKinds(RESTORE, ValidatedResourceKind.CLUSTER),
+          ValidationRule.warning(
+                  "schedule-every-minute",
+                  "spec.schedule",
+                  "'{}' starts a backup every minute, so retention by count keeps only minutes",
+                  "name a minute in the first field, as in '0 2 * * *'",
+                  ifText(cron -> cron.strip().matches("([*?]|0-59)(/1)?\\s.*")))
+              .forKinds(SCHEDULE),
           ValidationRule.error(
                   "schedule-cron-malformed",
                   "spec.schedule",
@@ -247,7 +274,15 @@ final class BackupRules {
     Stream<SpecField> location =
         locations(input)
             .filter(_ -> input.kind() != SCHEDULE)
-            .flatMap(one -> one.select("s3.bucket", "s3.prefix", "pvc.claimName", "pvc.prefix"));
+            .flatMap(
+                one ->
+                    one.select(
+                        "s3.bucket",
+                        "s3.prefix",
+                        "azure.container",
+                        "azure.prefix",
+                        "pvc.claimName",
+                        "pvc.prefix"));
     return Stream.concat(input.spec().select("clusterName", "backupName", "backupId"), location)
         .filter(SpecField::isPresent);
   }

@@ -2,6 +2,7 @@ package io.acko.domain.backup.job;
 
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.Uid;
 
 /**
@@ -11,7 +12,7 @@ import io.acko.domain.spec.Uid;
  * @param openShift whether admission assigns the user and group IDs
  */
 public record BackupJob(
-    String namespace,
+    ClusterKey cluster,
     String name,
     Owner owner,
     BackupDestination destination,
@@ -25,6 +26,6 @@ public record BackupJob(
   /** Label of a Job and its pod: the UID of the owner. */
   public static final String OWNER_UID_LABEL = "acko.io/owner-uid";
 
-  /** The {@code acko.io/v1alpha1} resource that controls the Job. */
+  /** The {@code acko.io/v1alpha1} resource that controls the Job. The CLI has an empty kind. */
   public record Owner(String kind, String name, Uid uid) {}
 }

@@ -9,6 +9,7 @@ import static io.acko.domain.manifest.ManifestFragments.volume;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
@@ -18,6 +19,8 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.BackupSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +36,8 @@ import java.util.stream.Stream;
 public final class JobManifest {
   private static final String SCRATCH = "scratch";
   private static final String BACKUPS = "backups";
+  private static final String CA = "store-ca";
   private static final String DEFAULT_REGION = "us-east-1";
-
-  /** Without requests, the kubelet would evict the pod before all others. */
-  private static final JsonObject DEFAULT_RESOURCES =
-      JsonObject.of("requests", JsonObject.ofTexts(Map.of("cpu", "100m", "memory", "256Mi")));
 
   /** An unreachable store fails the attempt within minutes; the operator retries with backoff. */
   private static final Map<String, String> RCLONE_OPTIONS =
@@ -91,9 +91,10 @@ public final class JobManifest {
             "metadata",
             JsonObject.build()
                 .put("name", job.name())
-                .put("namespace", job.namespace())
+                .put("namespace", job.cluster().namespace())
                 .put("labels", JsonObject.ofTexts(labels))
-                .put("ownerReferences", JsonArray.of(owner))
+                .putUnlessEmpty(
+                    "ownerReferences", job.owner().kind().isEmpty() ? List.of() : List.of(owner))
                 .build())
         .put(
             "spec",
@@ -113,6 +114,8 @@ public final class JobManifest {
       volumes.add(
           volume(BACKUPS, "persistentVolumeClaim", JsonObject.of("claimName", pvc.claimName())));
     }
+    caSecret()
+        .ifPresent(name -> volumes.add(volume(CA, "secret", JsonObject.of("secretName", name))));
     return JsonObject.build()
         .put("restartPolicy", "Never")
         // The shell ignores SIGTERM, and an interrupted attempt has nothing to save.
@@ -127,46 +130,43 @@ public final class JobManifest {
             DefaultSecurityContext.ofJobPod(job.openShift()).overlaidBy(settings.securityContext()))
         .putUnlessEmpty("nodeSelector", settings.nodeSelector())
         .putUnlessEmpty("tolerations", settings.tolerations())
-        .putUnlessEmpty("imagePullSecrets", imagePullSecrets())
+        .putUnlessEmpty("imagePullSecrets", settings.imagePullSecrets())
+        .putUnlessEmpty("affinity", settings.affinity())
         .putUnlessEmpty("initContainers", containers.subList(0, containers.size() - 1))
         .put("containers", JsonArray.of(containers.getLast()))
         .put("volumes", JsonArray.of(volumes))
         .build();
   }
 
-  /** A backup also runs the cluster's image. */
-  private List<JsonValue> imagePullSecrets() {
-    JsonArray ofCluster =
-        job.task() instanceof JobTask.Backup backup
-            ? backup.clusterSpec().map("podSpec").list("imagePullSecrets")
-            : JsonArray.EMPTY;
-    return Stream.concat(settings.imagePullSecrets().items().stream(), ofCluster.items().stream())
-        .distinct()
-        .toList();
+  /** Returns the Secret with the CA of the store. */
+  private Optional<String> caSecret() {
+    return job.destination() instanceof BackupDestination.S3 s3
+        ? s3.caSecretName()
+        : Optional.empty();
   }
 
   private List<JsonObject> containers() {
     return switch (job.task()) {
       case JobTask.Backup backup -> backup(backup);
       case JobTask.Find(Optional<BackupId> id) ->
+          List.of(rclone("find-backup", JobScripts.FIND, Map.of("BACKUP_ID", text(id))));
+      case JobTask.Restore restore -> restore(restore);
+      case JobTask.ListBackups(String schedule, var confirm) ->
           List.of(
               rclone(
-                  "find-backup",
-                  JobScripts.FIND,
-                  id.map(one -> Map.of("BACKUP_ID", one.text())).orElse(Map.of())));
-      case JobTask.Restore(BackupId id, List<JobTask.Node> nodes, boolean overwrite) ->
+                  "list-backups",
+                  JobScripts.LIST,
+                  Map.of("OWNER_FILE", ownerFile(schedule), "CONFIRM", text(confirm))));
+      case JobTask.Describe(var before, var confirm) ->
           List.of(
-              rclone("verify-checksums", JobScripts.VERIFY, Map.of("BACKUP_ID", id.text())),
-              absctl(
-                  "restore",
-                  JobScripts.RESTORE,
+              rclone(
+                  "describe-backups",
+                  JobScripts.DESCRIBE,
                   Map.of(
-                      "BACKUP_ID", id.text(),
-                      "NODES", addresses(nodes),
-                      "WRITE_FLAGS", "--no-generation " + (overwrite ? "--replace" : "--unique"))));
-      case JobTask.ListBackups(String schedule) ->
-          List.of(
-              rclone("list-backups", JobScripts.LIST, Map.of("OWNER_FILE", ownerFile(schedule))));
+                      "BEFORE",
+                      before.map(BackupId::text).orElse("end"),
+                      "CONFIRM",
+                      text(confirm))));
       case JobTask.Delete(String schedule, List<BackupId> ids) ->
           List.of(
               rclone(
@@ -180,41 +180,85 @@ public final class JobManifest {
   }
 
   private List<JsonObject> backup(JobTask.Backup backup) {
-    String nodes = addresses(backup.nodes());
-    String namespaces = String.join(" ", backup.namespaces());
     JsonObject source =
         JsonObject.build()
-            .put("namespace", job.namespace())
+            .put("namespace", job.cluster().namespace())
             .put("backupName", backup.backupName())
             .putText("scheduleName", backup.scheduleName())
             .put("startTime", backup.startedAt().toString())
-            .put("clusterName", backup.clusterName())
-            .put("clusterKey", backup.clusterKey())
-            .put("clusterSpec", backup.clusterSpec())
+            .put("clusterName", job.cluster().name())
+            .put("clusterKey", backup.servers().clusterKey())
+            .put("clusterSpec", withoutEnvValues("", backup.clusterSpec()))
             .build();
+    Map<String, String> input = input(backup.servers(), backup.namespaces());
+    input.put("ID_PREFIX", BackupId.prefix(backup.startedAt(), backup.backupName()));
+    input.put("OWNER_FILE", ownerFile(backup.scheduleName().orElse(job.owner().uid().text())));
+
+    JobTask.Lineage lineage = backup.lineage();
+    Optional<BackupStatus> restore = lineage.restore();
+    Map<String, String> manifest = new TreeMap<>();
+    manifest.put("SOURCE", JsonPrinter.print(source));
+    manifest.put("CLUSTER_UID", lineage.clusterUid().text());
+    manifest.put("NO_LOSS_SINCE", lineage.noLossSince().toString());
+    manifest.put("CACHES", String.join(" ", lineage.caches()));
+    manifest.put("RESTORED_ID", text(restore.flatMap(BackupStatus::backup).map(BackupSummary::id)));
+    manifest.put(
+        "RESTORED_AT",
+        restore.flatMap(BackupStatus::startTime).map(time -> BackupId.prefix(time, "")).orElse(""));
     return List.of(
-        rclone(
-            "check-store",
-            JobScripts.PREPARE,
-            Map.of(
-                "ID_PREFIX", BackupId.prefix(backup.startedAt(), backup.backupName()),
-                "OWNER_FILE", backup.scheduleName().map(this::ownerFile).orElse("owner.none"))),
-        absctl("back-up", JobScripts.BACK_UP, Map.of("NODES", nodes, "NAMESPACES", namespaces)),
-        container(
-            "check-cluster",
-            backup.serverImage(),
-            strings("bash", "-c", JobScripts.CHECK_CLUSTER),
-            Map.of("NODES", nodes, "NAMESPACES", namespaces, "CLUSTER_KEY", backup.clusterKey()),
-            false),
-        rclone(
-            "write-manifest",
-            JobScripts.WRITE_MANIFEST,
-            Map.of("SOURCE", JsonPrinter.print(source))));
+        rclone("check-store", JobScripts.PREPARE, input),
+        absctl("back-up", JobScripts.BACK_UP, input),
+        server("check-cluster", JobScripts.CHECK_CLUSTER, input, backup.servers()),
+        rclone("write-manifest", JobScripts.WRITE_MANIFEST, manifest));
+  }
+
+  private List<JsonObject> restore(JobTask.Restore restore) {
+    Map<String, String> input = input(restore.servers(), restore.namespaces());
+    input.put("BACKUP_ID", restore.backup().text());
+    input.put("SETS", String.join(",", restore.sets()));
+    input.put("EXISTING_RECORDS", restore.existingRecords().text());
+    return List.of(
+        rclone("verify-checksums", JobScripts.VERIFY, input),
+        server("prepare-cluster", JobScripts.PREPARE_CLUSTER, input, restore.servers()),
+        absctl("restore", JobScripts.RESTORE, input));
+  }
+
+  private static Map<String, String> input(JobTask.Servers servers, List<String> namespaces) {
+    return new TreeMap<>(
+        Map.of(
+            "NODES",
+            addresses(servers.nodes()),
+            "CLUSTER_KEY",
+            servers.clusterKey(),
+            "NAMESPACES",
+            String.join(" ", namespaces)));
+  }
+
+  /** A variable can hold a password, and more people may read the store than the spec. */
+  private static JsonValue withoutEnvValues(String field, JsonValue value) {
+    if (value instanceof JsonArray list) {
+      return JsonArray.of(list.items().stream().map(one -> withoutEnvValues(field, one)).toList());
+    }
+    if (value instanceof JsonObject object) {
+      JsonObjectBuilder copy = JsonObject.build();
+      object.entries().forEach((name, child) -> copy.put(name, withoutEnvValues(name, child)));
+      return field.equals("env") ? copy.build().without("value") : copy.build();
+    }
+    return value;
+  }
+
+  private JsonObject server(
+      String name, String script, Map<String, String> input, JobTask.Servers servers) {
+    return container(name, servers.image(), strings("bash", "-c", script), input, false);
+  }
+
+  private static String text(Optional<BackupId> id) {
+    return id.map(BackupId::text).orElse("");
   }
 
   /** The name is unambiguous, because a Kubernetes namespace has no dot. */
   private String ownerFile(String schedule) {
-    return "owner." + job.namespace() + "." + schedule;
+    return "owner." + job.cluster().namespace() + "." + schedule;
   }
 
   private JsonObject rclone(String name, String script, Map<String, String> input) {
@@ -231,6 +275,11 @@ public final class JobManifest {
         // With SSE-KMS an ETag is not the MD5. The manifest has a checksum of its own.
         variables.put("RCLONE_IGNORE_CHECKSUM", "true");
         s3.endpoint().ifPresent(endpoint -> variables.put("RCLONE_S3_ENDPOINT", endpoint));
+      }
+      case BackupDestination.Azure azure -> {
+        variables.put("STORE", path(":azureblob:" + azure.container(), azure.prefix()));
+        variables.put("RCLONE_AZUREBLOB_ENDPOINT", azure.endpoint());
+        variables.put("RCLONE_AZUREBLOB_NO_CHECK_CONTAINER", "true");
       }
       case BackupDestination.Pvc pvc -> variables.put("STORE", path("/" + BACKUPS, pvc.prefix()));
     }
@@ -249,6 +298,14 @@ public final class JobManifest {
                 + " --s3-region "
                 + s3.region().orElse(DEFAULT_REGION)
                 + flag("--s3-endpoint-override", s3.endpoint());
+        // Older gateways reject the checksum trailers that the AWS SDK sends by default.
+        s3.endpoint()
+            .ifPresent(_ -> variables.put("AWS_REQUEST_CHECKSUM_CALCULATION", "when_required"));
+      }
+      case BackupDestination.Azure azure -> {
+        variables.put("DIRECTORY", azure.prefix().isEmpty() ? "" : azure.prefix() + "/");
+        format += " --azure-container-name " + azure.container();
+        format += " --azure-endpoint " + azure.endpoint();
       }
       case BackupDestination.Pvc pvc ->
           variables.put("DIRECTORY", path("/" + BACKUPS, pvc.prefix()) + "/");
@@ -269,7 +326,10 @@ public final class JobManifest {
     variables.put("SCRATCH", "/" + SCRATCH);
     variables.put("REPORT", "/dev/termination-log");
     variables.put("URL", job.destination().url());
-    variables.put("KIND", job.destination() instanceof BackupDestination.Pvc ? "pvc" : "s3");
+    variables.put("KIND", job.destination().url().split(":")[0]);
+    variables.put("CLUSTER", job.cluster().namespace() + "/" + job.cluster().name());
+    // Go reads this directory in addition to the bundle of the image.
+    caSecret().ifPresent(_ -> variables.put("SSL_CERT_DIR", "/" + CA));
     List<JsonObject> env = new ArrayList<>();
     // Unescaped, the kubelet would replace $(NAME) in the cluster's spec with a variable.
     variables.forEach(
@@ -278,12 +338,22 @@ public final class JobManifest {
     env.add(envFromField("POD_UID", "metadata.uid"));
     List<JsonObject> mounts = new ArrayList<>(List.of(mount(SCRATCH, "/" + SCRATCH)));
     if (usesStore) {
+      env.addAll(settings.env().maps());
+      caSecret().ifPresent(_ -> mounts.add(readOnlyMount(CA, "/" + CA)));
       switch (job.destination()) {
         case BackupDestination.S3 s3 ->
-            s3.credentialsSecretName().ifPresent(secret -> env.addAll(credentials(secret)));
+            s3.credentialsSecretName()
+                .ifPresent(
+                    secret ->
+                        env.addAll(keys(secret, "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")));
+        case BackupDestination.Azure azure ->
+            env.addAll(
+                keys(azure.credentialsSecretName(), "AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_KEY"));
         case BackupDestination.Pvc _ ->
             mounts.add(
-                job.task() instanceof JobTask.Backup || job.task() instanceof JobTask.Delete
+                job.task() instanceof JobTask.Backup
+                        || job.task() instanceof JobTask.Delete
+                        || !input.getOrDefault("CONFIRM", "").isEmpty()
                     ? mount(BACKUPS, "/" + BACKUPS)
                     : readOnlyMount(BACKUPS, "/" + BACKUPS));
       }
@@ -292,13 +362,13 @@ public final class JobManifest {
         .put("command", command)
         .put("env", JsonArray.of(env))
         .put("volumeMounts", JsonArray.of(mounts))
-        .put("resources", settings.resources().isEmpty() ? DEFAULT_RESOURCES : settings.resources())
+        .put("resources", settings.resources())
         .put("securityContext", DefaultSecurityContext.ofJobContainer())
         .build();
   }
 
-  private static List<JsonObject> credentials(String secret) {
-    return Stream.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
+  private static List<JsonObject> keys(String secret, String... keys) {
+    return Stream.of(keys)
         .map(
             key ->
                 JsonObject.of("name", key)

@@ -3,7 +3,9 @@ package io.acko.domain.backup.job;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupSummary;
+import io.acko.domain.status.UnconfirmedBackup;
 import java.util.List;
+import java.util.Optional;
 
 /** How a Job ended. */
 public sealed interface JobResult {
@@ -18,14 +20,10 @@ public sealed interface JobResult {
   record NoBackup() implements JobResult {}
 
   /** Every record of the backup was written, had expired or already existed. */
-  record Restored(List<RestoredNamespace> namespaces) implements JobResult {
-    public Restored {
-      namespaces = List.copyOf(namespaces);
-    }
-  }
+  record Restored(List<RestoredNamespace> namespaces, List<String> warnings) implements JobResult {}
 
   /**
-   * The counts of one namespace. Their sum is the number of records in the manifest.
+   * The counts of one namespace. Their sum is the number of selected records.
    *
    * @param expired records whose TTL has ended since the backup
    * @param existed records that were kept, because the namespace already had them
@@ -33,20 +31,22 @@ public sealed interface JobResult {
   record RestoredNamespace(String name, long written, long expired, long existed) {}
 
   /**
-   * The backups of a schedule, oldest first. A termination message is limited to 4 KiB, so the
-   * lists may lack the newer entries.
+   * The good backups of a schedule, oldest first. A termination message is limited to 4 KiB, so the
+   * list may lack the newer ones.
    *
-   * @param completeCount the number of complete backups, including those that are not listed
-   * @param incomplete directories without a manifest that are older than the newest complete
-   *     backup: failed attempts and interrupted deletions
+   * @param completeCount their number, including those that are not listed
+   * @param unconfirmed the newest backup of the cluster, unless it is good
    */
-  record Listed(int completeCount, List<BackupId> complete, List<BackupId> incomplete)
-      implements JobResult {
-    public Listed {
-      complete = List.copyOf(complete);
-      incomplete = List.copyOf(incomplete);
-    }
-  }
+  record Listed(int completeCount, List<BackupId> complete, Optional<UnconfirmedBackup> unconfirmed)
+      implements JobResult {}
+
+  /**
+   * The newest backups in the store.
+   *
+   * @param count their number, including the older ones that did not fit
+   * @param rows ID, cluster, state, line and records of each, newest first
+   */
+  record Described(int count, List<List<String>> rows) implements JobResult {}
 
   /** None of the backups is in the store any more. */
   record Deleted() implements JobResult {}

@@ -5,11 +5,14 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupSummary;
+import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -101,12 +104,30 @@ public final class JobResults {
                 .anyMatch(code -> !code.equals("0")));
   }
 
+  /** Returns whether any container of a pod runs or has run. */
+  public static boolean hasStartedContainer(JsonObject pod) {
+    return containers(pod).anyMatch(container -> container.at("state", "waiting").isEmpty());
+  }
+
   /** Returns the name of the running container, which says what the Job is doing. */
   public static Optional<String> step(JsonObject pod) {
     return containers(pod)
         .filter(container -> container.at("state", "running").isPresent())
         .flatMap(container -> container.text("name").stream())
         .findFirst();
+  }
+
+  /** Returns why a Job waits for its pod or its next container, if Kubernetes has said so. */
+  public static Optional<String> obstacle(ObservedJob job) {
+    return job.pods().stream()
+        .flatMap(pod -> problem(pod).stream())
+        .map(PodProblem::text)
+        .findFirst()
+        // The Job controller names another pod at each attempt.
+        .or(
+            () ->
+                job.warning()
+                    .map(event -> event.text().replaceFirst("pods \"[^\"]*\"", "the pod")));
   }
 
   /** Returns why a pod cannot start: it is unschedulable, or lacks its image or its Secret. */
@@ -184,17 +205,26 @@ public final class JobResults {
         JsonParser.parse(message.strip()).map(JsonValue::asMap).orElse(JsonObject.EMPTY);
     try {
       return switch (text(report, "result")) {
-        case "BackedUp" -> new JobResult.BackedUp(backup(report.map("backup")));
-        case "Found" -> new JobResult.Found(backup(report.map("backup")));
+        case "BackedUp" -> new JobResult.BackedUp(backup(report));
+        case "Found" -> new JobResult.Found(backup(report));
         case "NoBackup" -> new JobResult.NoBackup();
         case "Restored" ->
             new JobResult.Restored(
-                report.list("namespaces").maps().stream().map(JobResults::restored).toList());
+                report.list("namespaces").maps().stream().map(JobResults::restored).toList(),
+                report.list("warnings").texts());
         case "Listed" ->
             new JobResult.Listed(
                 report.integer("completeCount").orElseThrow(),
-                ids(report, "complete"),
-                ids(report, "incomplete"));
+                report.list("complete").texts().stream()
+                    .map(id -> BackupId.parse(id).orElseThrow())
+                    .toList(),
+                UnconfirmedBackup.parse(text(report, "unconfirmed")));
+        case "Described" ->
+            new JobResult.Described(
+                report.integer("count").orElseThrow(),
+                report.list("rows").texts().stream()
+                    .map(row -> List.of(row.split(" ", -1)))
+                    .toList());
         case "Deleted" -> new JobResult.Deleted();
         default -> throw new NoSuchElementException();
       };
@@ -203,7 +233,11 @@ public final class JobResults {
     }
   }
 
-  private static BackupSummary backup(JsonObject report) {
+  private static BackupSummary backup(JsonObject result) {
+    JsonObject report = result.map("backup");
+    List<String> warnings = new ArrayList<>(report.list("warnings").texts());
+    UnconfirmedBackup.parse(text(result, "unconfirmed"))
+        .ifPresent(one -> warnings.add(one.describe() + "; see acko backup list"));
     List<BackupSummary.Namespace> namespaces =
         report.list("namespaces").maps().stream().map(JobResults::namespace).toList();
     return new BackupSummary(
@@ -212,7 +246,8 @@ public final class JobResults {
         text(report, "serverVersion"),
         namespaces.stream().mapToLong(BackupSummary.Namespace::records).sum(),
         number(report, "sizeBytes"),
-        namespaces);
+        namespaces,
+        warnings);
   }
 
   private static BackupSummary.Namespace namespace(JsonObject entry) {
@@ -223,10 +258,6 @@ public final class JobResults {
   private static JobResult.RestoredNamespace restored(JsonObject one) {
     return new JobResult.RestoredNamespace(
         text(one, "name"), number(one, "written"), number(one, "expired"), number(one, "existed"));
-  }
-
-  private static List<BackupId> ids(JsonObject report, String field) {
-    return report.list(field).texts().stream().map(id -> BackupId.parse(id).orElseThrow()).toList();
   }
 
   private static Optional<JsonObject> condition(JsonObject job, String type) {

@@ -1,11 +1,10 @@
 package io.acko.domain.backup.job;
 
-import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.spec.BackupId;
 
 /**
  * The shell scripts of the Jobs' containers (ADR 0082). They need only POSIX sh and BusyBox, except
- * for {@link #CHECK_CLUSTER}, which runs in the server image.
+ * for those that query the nodes, which run in the server image.
  *
  * <p>They get their input from the variables that {@link JobManifest} sets, and pass files to each
  * other in the directory {@code $SCRATCH}. The termination message of a failed script is a failure
@@ -25,19 +24,22 @@ final class JobScripts {
       cd "$SCRATCH"
       fail() { printf '%s %s\\n' "$1" "$2" | tee "$REPORT" >&2; exit 1; }
       succeed() { printf '{"result":"%s"%s}\\n' "$1" "${2:+,$2}" | tee "$REPORT"; }
+      warn() { printf '%.400s\\n' "$1" | tr -d '\\\\"' >>warnings; }
+      strings() { sed 's/.*/"&"/; $!s/$/,/' | tr -d '\\n'; }
+      warnings() { : >>warnings; printf '"warnings":[%s]' "$(head -n 6 warnings | strings)"; }
       redact() {
         awk 'function hide(secret, at) {
           while (length(secret) > 2 && (at = index($0, secret)))
             $0 = substr($0, 1, at - 1) "**" substr($0, at + length(secret))
         }
-        { hide(ENVIRON["AWS_SECRET_ACCESS_KEY"]); hide(ENVIRON["AWS_ACCESS_KEY_ID"]); print }'
+        { hide(ENVIRON["AWS_SECRET_ACCESS_KEY"]); hide(ENVIRON["AWS_ACCESS_KEY_ID"]); hide(ENVIRON["AZURE_STORAGE_KEY"]); print }'
       }
       run() {
         action=$1; shift
         rm -f succeeded
         { "$@" </dev/null 2>&1 >out && : >succeeded; } | tee log >&2
         [ ! -e succeeded ] || return 0
-        error=$(tail -n 1 log | redact | sed -E 's/^.*[ "]error"?[:=]"(.*)"}?$/\\1/
+        error=$({ grep -m 1 '^RESPONSE [0-9]' log || tail -n 1 log; } | redact | sed -E 's/^.*[ "]error"?[:=]"(.*)"}?$/\\1/
           s/^.*(NOTICE|ERROR|CRITICAL) ?: //; s/^.*last error was: //
           s/(RequestID|HostID): [^,]*, //g; s/\\\\n/ /g; s/\\\\//g')
         case "$KIND $1 $error" in
@@ -45,12 +47,14 @@ final class JobScripts {
             fail StoreAccessDenied "AWS_ACCESS_KEY_ID contains a line break. Create the Secret without it" ;;
           *'no EC2 IMDS role found'*)
             fail StoreUnavailable "The Job got no credentials for $URL. Set credentialsSecretName, or spec.job.serviceAccountName for workload identity" ;;
+          *'certificate signed by unknown authority'*)
+            fail StoreAccessDenied "The certificate of $URL is from an unknown CA. Set caSecretName" ;;
           *'failed to parse sindex'*)
-            fail InvalidSpec "Cannot $action, because absctl cannot read an index definition, such as that of a set index. Set spec.job.absctlImage to version 1.1.1 or newer" ;;
+            fail InvalidSpec "Cannot $action, because this absctl cannot read a set index. Set spec.job.absctlImage to version 1.1.1 or newer" ;;
           *ExpiredToken* | *RequestTimeTooSkewed*) reason=StoreUnavailable ;;
-          *'StatusCode: 40'[13]* | pvc*'permission denied'* | pvc*'read-only file system'*)
+          *'StatusCode: 40'[13]* | *'RESPONSE 40'[13]* | pvc*'permission denied'* | pvc*'read-only file system'*)
             reason=StoreAccessDenied ;;
-          s3\\ rclone*'directory not found'*) fail BucketNotFound "The bucket of $URL does not exist" ;;
+          [!p]*\\ rclone*'directory not found'*) fail BucketNotFound "The bucket of $URL does not exist" ;;
           *NoSuchBucket* | *'StatusCode: 301'* | *AuthorizationHeaderMalformed*) reason=BucketNotFound ;;
           "$KIND rclone "* | *'operation error S3'* | *'no space left'*) reason=StoreUnavailable ;;
           *) reason=JobFailed ;;
@@ -66,15 +70,18 @@ final class JobScripts {
    * the path is a file, and the response to that request has no error code.
    *
    * <p>{@code checksums} reads the data files of backup {@code $id} into the file {@code actual}.
+   * {@code remove ID} deletes the owner file last, so that the next backup finds the remains of an
+   * interrupted deletion.
    */
   private static final String STORE =
       COMMON
           + """
+          export RCLONE_AZUREBLOB_ACCOUNT="${AZURE_STORAGE_ACCOUNT:-}" RCLONE_AZUREBLOB_KEY="${AZURE_STORAGE_KEY:-}"
           list() {
             : >listing
             if [ "$KIND" = pvc ] && ls "$STORE" 2>&1 >/dev/null | grep -q 'No such file'; then return; fi
             run "list $URL" rclone lsf "$STORE/" --recursive --max-depth 2 --files-only \\
-              --include "/$1/manifest.json" --include "/$1/owner.*"
+              --include "/$1/manifest.json" --include "/$1/owner.*" --include "/$1/confirmed"
             sed -nE '\\,^ID_PATTERN/,p' out | sort -t / -k 1,1 >listing
           }
           having() { awk -F / -v file="$1" '$2 == file { print $1 }' listing; }
@@ -82,14 +89,93 @@ final class JobScripts {
             run "read $URL/$id" rclone hashsum sha256 --download "$STORE/$id/" --include '/*/*.asb'
             sed -E 's/^([0-9a-f]{64})  (.*)$/"\\2":"\\1"/' out | sort >actual
           }
+          remove() {
+            run "delete $URL/$1" rclone delete "$STORE/$1/" --exclude "/$OWNER_FILE"
+            run "delete $URL/$1" rclone delete "$STORE/$1/" --rmdirs
+            [ "$KIND" != pvc ] || rmdir "$STORE/$1" || true
+          }
+          is_sealed() { [ "$(sed '$d' "$1" | seal)" = "$(tail -n 1 "$1")" ]; }
           seal() { printf '"sha256":"%s"}\\n' "$(sha256sum | cut -c 1-64)"; }
           """
               .replace("ID_PATTERN", BackupId.PATTERN);
+
+  /**
+   * {@code read_history} writes one line for each complete backup to {@code history}, oldest first:
+   * ID, cluster, state, line, records by namespace, cluster UID, time of the last loss, and the
+   * backup with which the state began. The state is {@code Good}, {@code Damaged}, or the reason
+   * why a person has to confirm the backup (ADR 0092).
+   *
+   * <p>It first confirms the backup {@code $CONFIRM}, the earlier ones, and the later ones that
+   * only continue it.
+   */
+  private static final String HISTORY =
+      STORE
+          + """
+          read_manifests() {
+            list '[0-9]*'
+            mkdir -p manifests
+            [ ! -s listing ] ||
+              run "read the manifests in $URL" rclone copy "$STORE/" manifests --max-depth 2 --include '/[0-9]*/manifest.json'
+            having manifest.json | while read -r one; do
+              is_sealed "manifests/$one/manifest.json" || { echo "$one - Damaged - -"; continue; }
+              awk -F '"' -v id="$one" -v confirmed="$(grep -xF "$one/confirmed" listing)" '
+                $2 == "backup" { for (i = 4; i < NF; i++) if ($i == "name" && $(i + 1) == ":") counts = counts $(i + 2) $(i + 5) }
+                $2 == "lineage" { for (i = 4; i < NF; i += 4) of[$i] = $(i + 2) }
+                END { print id, of["cluster"], confirmed ? "Good" : of["state"], of["line"], counts, of["clusterUID"], of["noLossSince"], of["stateSince"] }
+              ' "manifests/$one/manifest.json"
+            done >history
+          }
+          read_history() {
+            read_manifests
+            [ -n "${CONFIRM:-}" ] && grep -qxF "$CONFIRM/manifest.json" listing || return 0
+            echo "$CONFIRM" >confirmed
+            awk '$2 == ENVIRON["CLUSTER"] && $3 != "Good" && $8 <= ENVIRON["CONFIRM"] { print $1 }' history | sort -r >confirming
+            while read -r one; do
+              run "confirm $URL/$one" rclone copyto --no-check-dest confirmed "$STORE/$one/confirmed"
+            done <confirming
+            read_manifests
+          }
+          good() { awk '$2 == ENVIRON["CLUSTER"] && $3 == "Good" { print $1 }' history; }
+          unconfirmed() { awk '$2 == ENVIRON["CLUSTER"] { last = $3 == "Good" ? "" : $1 " " $3 } END { print last }' history; }
+          """;
+
+  /**
+   * {@code ask COMMAND} sends an info command to {@code $node} and sets {@code answer}. Every
+   * change of the membership changes the cluster key, which {@code check_key} compares.
+   */
+  private static final String INFO =
+      COMMON
+          + """
+          request() (
+            exec 3<>"/dev/tcp/${node%:*}/${node##*:}" || exit 1
+            printf -v length '\\\\x%02x' $(((${#1} + 1) / 256)) $(((${#1} + 1) % 256))
+            printf '\\2\\1\\0\\0\\0\\0%b%s\\n' "$length" "$1" >&3
+            while IFS= read -r -t 10 line <&3; do
+              [[ $line == *"$1"$'\\t'* ]] && echo "${line#*"$1"$'\\t'}" && exit
+            done
+            exit 1
+          )
+          ask() {
+            for _ in 1 2 3; do
+              answer=$(request "$1") && return
+              sleep 1
+            done
+            fail ClusterChanged "Node $node does not respond, so records may be missing"
+          }
+          check_key() {
+            ask "cluster-stable:size=${#nodes[@]};ignore-migrations=false"
+            [ "$answer" = "$CLUSTER_KEY" ] ||
+              fail ClusterChanged "The cluster has changed, so records may be missing: node $node reports $answer instead of cluster key $CLUSTER_KEY"
+          }
+          nodes=(${NODES//,/ })
+          """;
 
   /** {@code count NAME} prints a number of absctl's final report. */
   private static final String ABSCTL =
       COMMON
           + """
+          [ "$KIND" != azure ] ||
+            FORMAT_FLAGS="$FORMAT_FLAGS --azure-account-name $AZURE_STORAGE_ACCOUNT --azure-account-key $AZURE_STORAGE_KEY"
           count() {
             sed -nE 's/.*"msg":"[A-Za-z]+ report".*"'"$1"'":([0-9]+).*/\\1/p' log | grep . ||
               fail JobFailed "absctl did not report $1; check spec.job.absctlImage"
@@ -99,21 +185,30 @@ final class JobScripts {
 
   /**
    * Finds wrong credentials before the scan starts. The listing comes first, because some stores
-   * create a missing bucket on the first write. The owner file lets retention find the directory
-   * even if the attempt fails.
+   * create a missing bucket on the first write. The owner file lets the next attempt delete the
+   * files of this one. Credentials that may not delete still back up.
    */
   static final String PREPARE =
       STORE
           + """
           id=$ID_PREFIX-${POD_UID%%-*}
           echo "$id" >id
-          list "$id"
+          list '[0-9]*'
+          for failed in $(having "$OWNER_FILE"); do
+            grep -qxF "$failed/manifest.json" listing || (remove "$failed") ||
+              warn "The files of the failed attempt $failed cannot be deleted"
+          done
+          : >"$REPORT"
           run "write to $URL" rclone copyto --no-check-dest id "$STORE/$id/$OWNER_FILE"
           """;
 
   /**
    * absctl writes no file for a namespace without records, indexes and UDFs, and cannot read such a
    * backup. It can also exit with 0 after it skipped an unreadable file, so the counts decide.
+   *
+   * <p>Version 1.1.1 skips set indexes, so the manifest also has the index definitions. It writes a
+   * bin of a type that it does not know as nil, which no server stores. Only an uncompressed sample
+   * can be searched for that.
    */
   static final String BACK_UP =
       ABSCTL
@@ -135,39 +230,24 @@ final class JobScripts {
                 fail JobFailed "The files of namespace $namespace contain $(contents) instead of $written"
             fi
             echo "$namespace $records $indexes $udfs $files $bytes" >>counts
+            dropped=$(absctl backup -n "$namespace" -h "$NODES" -o - --max-records 10000 --no-indexes --no-udfs 2>/dev/null |
+              head -c 64000000 | sed -n 's/^- N //p' | sort -u | head -n 5 | tr '\\n' ' ')
+            [ -z "$dropped" ] ||
+              warn "The backup lacks values of these bins of namespace $namespace, because absctl cannot read objects that a client serialized: ${dropped% }"
           done
           """;
 
-  /**
-   * Every change of the membership changes the cluster key. If all nodes still report the key from
-   * before the scan, no partition was missing during it.
-   */
+  /** If all nodes still report the key from before the scan, no partition was missing during it. */
   static final String CHECK_CLUSTER =
-      COMMON
-          + "request() (\nset +eu\n"
-          // In bash, removing the longest prefix takes quadratic time: 80 ms for one namespace.
-          + ServerProbes.remoteInfo().replace("${line##*", "${line#*\"$1\"")
+      INFO
           + """
-          info "$3"
-          echo "$value"
-          )
-          ask() {
-            for _ in 1 2 3; do
-              answer=$(request "${node##*:}" "${node%:*}" "$1") && return
-              sleep 1
-            done
-            fail ClusterChanged "Node $node does not respond after the scan, so records may be missing"
-          }
           statistic() {
             [[ ";$answer" =~ \\;$1=([0-9]+) ]] || fail JobFailed "Node $node does not report $1"
             number=${BASH_REMATCH[1]}
           }
-          nodes=(${NODES//,/ })
           : >usage
           for node in "${nodes[@]}"; do
-            ask "cluster-stable:size=${#nodes[@]};ignore-migrations=false"
-            [ "$answer" = "$CLUSTER_KEY" ] ||
-              fail ClusterChanged "The cluster changed during the scan, so records may be missing: node $node reports $answer instead of cluster key $CLUSTER_KEY"
+            check_key
             for namespace in $NAMESPACES; do
               ask "namespace/$namespace"
               statistic data_used_bytes
@@ -178,6 +258,39 @@ final class JobScripts {
           done
           ask build
           echo "${answer//[^0-9A-Za-z.-]/}" >version
+          ask sindex-list:b64=true
+          [[ $answer != ERROR* ]] || fail JobFailed "Node $node does not list its indexes: $answer"
+          echo "$answer" >indexes
+          """;
+
+  /**
+   * Compares the new backup with the previous one of its cluster, and sets {@code state} and {@code
+   * lineage}. A cluster that has since restored the last good backup continues that one. The state
+   * is stored, so that it does not change when other backups are deleted.
+   */
+  private static final String LINEAGE =
+      HISTORY
+          + """
+          id=$(cat id)
+          read_history
+          lineage=$(awk -v id="$id" -v uid="$CLUSTER_UID" -v loss="$NO_LOSS_SINCE" '
+            function interrupt(why) { state = why; since = id }
+            FILENAME == "counts" { records[$1] = $2; next }
+            $2 == ENVIRON["CLUSTER"] { last = $0; if ($3 == "Good") good = $0 }
+            END {
+              restored = index(good, ENVIRON["RESTORED_ID"] " ") == 1 && last < ENVIRON["RESTORED_AT"]
+              $0 = restored ? good : last
+              state = $3; line = $4; since = $8
+              for (i = split($5, had, /[:,]/) - 2; i > 0; i -= 2)
+                if (3 * records[had[i]] < 2 * had[i + 1] && !index(" " ENVIRON["CACHES"] " ", " " had[i] " "))
+                  interrupt("RecordsDropped")
+              if (!restored && $7 != loss) interrupt("LossReported")
+              if (!restored && $6 != uid) { interrupt(last ? "NewCluster" : "Good"); line = uid }
+              printf "\\"state\\":\\"%s\\",\\"stateSince\\":\\"%s\\",\\"line\\":\\"%s\\",\\"previous\\":\\"%s\\",", state, since, line, $1
+              printf "\\"cluster\\":\\"%s\\",\\"clusterUID\\":\\"%s\\",\\"noLossSince\\":\\"%s\\"", ENVIRON["CLUSTER"], uid, loss
+            }
+          ' counts history)
+          state=$(echo "$lineage" | cut -d '"' -f 4)
           """;
 
   /**
@@ -186,9 +299,8 @@ final class JobScripts {
    * crash of the Kubernetes node could keep the manifest and lose the data.
    */
   static final String WRITE_MANIFEST =
-      STORE
+      LINEAGE
           + """
-          id=$(cat id)
           checksums
           expected=$(awk '{ files += $5 } END { print files + 0 }' counts)
           found=$(awk 'END { print NR }' actual)
@@ -199,9 +311,11 @@ final class JobScripts {
               size += $6
               all = all (all ? "," : "") sprintf("{\\"name\\":\\"%s\\",\\"records\\":%s,\\"indexes\\":%s,\\"udfs\\":%s,\\"files\\":%s,\\"dataBytes\\":%.0f}", $1, $2, $3, $4, $5, used[$1])
             }
-            END { printf "\\"backup\\":{\\"id\\":\\"%s\\",\\"serverVersion\\":\\"%s\\",\\"sizeBytes\\":%.0f,\\"namespaces\\":[%s]}", id, version, size, all }
+            END { printf "\\"backup\\":{\\"id\\":\\"%s\\",\\"serverVersion\\":\\"%s\\",\\"sizeBytes\\":%.0f,\\"namespaces\\":[%s]", id, version, size, all }
           ' usage counts)
-          printf '{"formatVersion":1,"compression":"zstd",\\n%s,\\n"source":%s,\\n"files":{\\n' "$backup" "$SOURCE" >body
+          backup="$backup,$(warnings)}"
+          printf '{"formatVersion":1,"compression":"zstd",\\n%s,\\n"lineage":{%s},\\n"indexes":"%s",\\n"source":%s,\\n"files":{\\n' \\
+            "$backup" "$lineage" "$(base64 <indexes | tr -d '\\n')" "$SOURCE" >body
           sed '$!s/$/,/' actual >>body
           echo '},' >>body
           { cat body; seal <body; } >manifest
@@ -213,21 +327,29 @@ final class JobScripts {
           else
             run "write the manifest" rclone copyto --no-check-dest manifest "$STORE/$id/manifest.json"
           fi
-          succeed BackedUp "$backup"
+          succeed BackedUp "$backup,\\"unconfirmed\\":\\"$([ "$state" = Good ] || echo "$id $state")\\""
           """;
 
   /**
-   * Reads the manifest of {@code $BACKUP_ID}, or else the newest. A damaged manifest is an error:
-   * falling back to an older backup would lose data without notice.
+   * Reads the manifest of {@code $BACKUP_ID}, or else that of the last good backup of the cluster.
+   * A damaged manifest is an error: falling back to an older backup would lose data without notice.
    *
    * <p>An endpoint that is not S3 and answers every request with 200 looks like an empty bucket,
    * but it also claims to have a file that cannot exist.
    */
   private static final String READ_MANIFEST =
-      STORE
+      HISTORY
           + """
-          list "${BACKUP_ID:-[0-9]*}"
-          id=$(having manifest.json | tail -n 1)
+          if [ -n "${BACKUP_ID:-}" ]; then
+            list "$BACKUP_ID"
+            id=$(having manifest.json)
+            : >history
+          else
+            read_history
+            id=$({ good; awk '$3 == "Damaged" { print $1 }' history; } | sort | tail -n 1)
+            [ -n "$id" ] || [ ! -s history ] ||
+              fail BackupNotFound "$URL has no good backup of cluster $CLUSTER. To restore another, set backupId; the newest is $(awk 'END { print $1, "of cluster", $2 }' history)"
+          fi
           if [ -z "$id" ]; then
             if rclone lsjson --stat --files-only "$STORE/absent-$POD_UID" 2>/dev/null | grep -q '"Path"'; then
               fail StoreUnavailable "The endpoint of $URL does not answer like an S3 store"
@@ -237,14 +359,18 @@ final class JobScripts {
             exit
           fi
           run "read the manifest of $URL/$id" rclone copyto "$STORE/$id/manifest.json" manifest
-          [ "$(sed '$d' manifest | seal)" = "$(tail -n 1 manifest)" ] ||
+          is_sealed manifest ||
             fail BackupDamaged "$URL/$id/manifest.json does not match its own checksum. Nothing was restored"
           grep -q '^{"formatVersion":1,' manifest ||
             fail BackupDamaged "$URL/$id/manifest.json has a format that only a newer operator can read"
           backup=$(sed -nE 's/^("backup":\\{"id":")[^"]*(.*),$/\\1'"$id"'\\2/p' manifest)
           """;
 
-  static final String FIND = READ_MANIFEST + "succeed Found \"$backup\"\n";
+  static final String FIND =
+      READ_MANIFEST
+          + """
+          succeed Found "$backup,\\"unconfirmed\\":\\"$(unconfirmed)\\""
+          """;
 
   /** absctl restores every file in the directory, so an additional file is damage too. */
   static final String VERIFY =
@@ -260,8 +386,32 @@ final class JobScripts {
             END { for (file in expected) print file " is missing" }
           ' expected actual | sort | head -n 1)
           [ -z "$damage" ] || fail BackupDamaged "$URL/$id/$damage. Nothing was restored"
+          sed -nE 's/^"indexes":"(.*)",$/\\1/p' manifest | base64 -d >indexes
           echo "$backup" | tr '{' '\\n' |
-            sed -nE 's/^"name":"([^"]+)","records":([0-9]+),"indexes":([0-9]+),"udfs":([0-9]+),"files":([0-9]+).*/\\1 \\2 \\3 \\4 \\5/p' >counts
+            sed -nE 's/^"name":"([^"]+)","records":([0-9]+),"indexes":([0-9]+),"udfs":([0-9]+),"files":([0-9]+).*/\\1 \\2 \\3 \\4 \\5/p' |
+            awk 'index(" " ENVIRON["NAMESPACES"] " ", " " $1 " ")' >counts
+          """;
+
+  /**
+   * Creates the indexes that the cluster lacks. The cluster key shows that it is still the cluster
+   * that the operator has checked, even if the pod starts much later.
+   */
+  static final String PREPARE_CLUSTER =
+      INFO
+          + """
+          for node in "${nodes[@]}"; do check_key; done
+          ask udf-list
+          echo -n "$answer" >udfs
+          while IFS=: read -r -d ';' -a fields; do
+            [[ ${#fields[@]} -gt 2 && " $NAMESPACES " == *" ${fields[0]#ns=} "* ]] || continue
+            [[ -z $SETS || ,$SETS, == *",${fields[2]#set=},"* ]] || continue
+            command=sindex-create:namespace=${fields[0]#ns=}
+            for field in "${fields[@]:1}"; do
+              [[ ${field,,} == *=null || $field == state=* ]] || command+=";$field"
+            done
+            ask "$command"
+            [ "${answer,,}" = ok ] || warn "Index ${fields[1]#*=} was not restored: $answer"
+          done < <(echo "$(<indexes);")
           """;
 
   /** With batch writes, absctl counts a record that the server rejects as ignored and exits 0. */
@@ -269,69 +419,73 @@ final class JobScripts {
       ABSCTL
           + """
           restored=
-          while read -r namespace records indexes udfs files; do
-            written=0 expired=0 existed=0
+          while read -r namespace records _ udfs files; do
+            written=0 expired=0 existed=0 skipped=0
+            set -- --no-generation --no-indexes --retry-max-attempts 10 ${SETS:+--set-list "$SETS"}
+            if [ "$EXISTING_RECORDS" = Overwrite ]; then set -- "$@" --replace; else set -- "$@" --unique; fi
+            if [ "$udfs" -gt 0 ] && [ -s udfs ] && { [ "$EXISTING_RECORDS" = Keep ] || [ -n "$SETS" ]; }; then
+              set -- "$@" --no-udfs
+              [ -n "$restored" ] || warn "The cluster keeps its own UDFs; the $udfs of the backup were not restored"
+            fi
             if [ "$files" -gt 0 ]; then
               run "restore namespace $namespace" absctl restore -n "$namespace" \\
-                -d "$DIRECTORY$BACKUP_ID/$namespace" -h "$NODES" $FORMAT_FLAGS $RATE_FLAGS \\
-                $WRITE_FLAGS --retry-max-attempts 10
+                -d "$DIRECTORY$BACKUP_ID/$namespace" -h "$NODES" $FORMAT_FLAGS $RATE_FLAGS "$@"
               written=$(count inserted-records) expired=$(count expired-records) existed=$(count existed-records)
+              [ -z "$SETS" ] || skipped=$(count skipped-records)
               rejected=$(count ignored-records)
               [ "$rejected" = 0 ] ||
                 fail RejectedByAerospike "Namespace $namespace rejected $rejected of $records records. They exceed max-record-size, or they have a TTL and nsup-period is 0"
-              expected="$records records, $indexes indexes and $udfs UDFs"
-              [ "$(contents)" = "$expected" ] ||
-                fail JobFailed "absctl read $(contents) of namespace $namespace instead of $expected"
+              [ -s udfs ] || [ "$(count udf-read)" = "$udfs" ] ||
+                fail JobFailed "absctl read $(count udf-read) of the $udfs UDFs"
             fi
-            [ $((written + expired + existed)) = "$records" ] ||
+            [ $((written + expired + existed + skipped)) -ge "$records" ] ||
               fail JobFailed "Only $((written + expired + existed)) of the $records records of namespace $namespace were restored"
             restored=$restored${restored:+,}$(printf '{"name":"%s","written":%s,"expired":%s,"existed":%s}' \\
               "$namespace" "$written" "$expired" "$existed")
           done <counts
-          succeed Restored "\\"namespaces\\":[$restored]"
+          succeed Restored "\\"namespaces\\":[$restored],$(warnings)"
           """;
 
-  /** Sorts the directories of a schedule into the files {@code complete} and {@code incomplete}. */
+  /** Writes the good backups that a schedule has taken of its cluster to {@code complete}. */
   private static final String READ_SCHEDULE =
-      STORE
+      HISTORY
           + """
-          list '[0-9]*'
-          having "$OWNER_FILE" >owned
-          having manifest.json >manifests
-          awk 'FILENAME == "manifests" { has[$0]; next } $0 in has' manifests owned >complete
-          newest=$(tail -n 1 complete)
-          awk -v newest="$newest" 'FILENAME == "manifests" { has[$0]; next } !($0 in has) && $0 < newest' \\
-            manifests owned >incomplete
+          read_history
+          { having "$OWNER_FILE"; good; } | sort | uniq -d >complete
           """;
 
-  /** Forty ids of the greatest length fit into a termination message. */
+  /** Thirty ids of the greatest length fit into a termination message. */
   static final String LIST =
       READ_SCHEDULE
           + """
-          oldest() { head -n "$1" "$2" | sed 's/.*/"&"/; $!s/$/,/' | tr -d '\\n'; }
-          succeed Listed "$(printf '"completeCount":%s,"complete":[%s],"incomplete":[%s]' \\
-            "$(awk 'END { print NR }' complete)" "$(oldest 30 complete)" "$(oldest 10 incomplete)")"
+          succeed Listed "$(printf '"completeCount":%s,"complete":[%s],"unconfirmed":"%s"' \\
+            "$(awk 'END { print NR }' complete)" "$(head -n 30 complete | strings)" "$(unconfirmed)")"
+          """;
+
+  /** Reports as many backups before {@code $BEFORE} as fit into a termination message. */
+  static final String DESCRIBE =
+      HISTORY
+          + """
+          read_history
+          awk '$1 < ENVIRON["BEFORE"] { print $1, $2, $3, substr($4, 1, 8), $5 }' history | sed 's/,$//' | sort -r >rows
+          succeed Described "$(printf '"count":%s,"rows":[%s]' \\
+            "$(awk 'END { print NR }' rows)" "$(awk '(size += length($0) + 3) < 3900' rows | strings)")"
           """;
 
   /**
-   * Deletes the manifest first and the owner file last, so that an interrupted deletion leaves an
-   * incomplete backup that the next listing finds. The store may have changed since the operator
-   * decided, so the script checks again that a newer complete backup exists.
+   * Deletes each manifest first, so that a complete backup always has its files. The store may have
+   * changed since the operator decided, so the script checks again that a newer good backup exists.
    */
   static final String DELETE =
       READ_SCHEDULE
           + """
           for id in $BACKUP_IDS; do
-            if grep -qxF "$id" manifests; then
+            if grep -qxF "$id/manifest.json" listing; then
               sed '$d' complete | grep -qxF "$id" ||
-                fail JobFailed "$URL/$id was kept, because it is the schedule's newest backup or belongs to another schedule"
+                fail JobFailed "$URL/$id was kept, because it is the schedule's last good backup or belongs to another schedule"
               run "delete $URL/$id" rclone deletefile "$STORE/$id/manifest.json"
-            elif ! grep -qxF "$id" incomplete; then
-              continue
             fi
-            run "delete $URL/$id" rclone delete "$STORE/$id/" --exclude "/$OWNER_FILE"
-            run "delete $URL/$id" rclone delete "$STORE/$id/" --rmdirs
-            [ "$KIND" != pvc ] || rmdir "$STORE/$id" || true
+            if grep -qxF "$id/$OWNER_FILE" listing; then remove "$id"; fi
           done
           succeed Deleted
           """;

@@ -2,6 +2,9 @@ package io.acko.domain.backup.job;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RestoreSpec;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,29 +16,41 @@ public sealed interface JobTask {
   record Node(String host, int port) {}
 
   /**
+   * The nodes of a stable cluster.
+   *
+   * @param clusterKey the key that every node must still report
+   * @param image the cluster's image, whose shell queries the nodes
+   */
+  record Servers(List<Node> nodes, String clusterKey, String image) {}
+
+  /**
+   * What a backup needs to decide whether it continues the previous one in the store (ADR 0092).
+   *
+   * @param noLossSince changes with each loss of records
+   * @param restore the last restore of a whole backup that the cluster has completed since then
+   * @param caches the namespaces whose number of records may drop
+   */
+  record Lineage(
+      Uid clusterUid, Instant noLossSince, Optional<BackupStatus> restore, List<String> caches) {}
+
+  /**
    * Backs up namespaces into a new directory, validates the files and writes the manifest. Ends
    * with {@link JobResult.BackedUp}.
    *
    * @param backupName the name of the AerospikeBackup
    * @param scheduleName the schedule whose retention may delete the backup
-   * @param nodes every node of the cluster
-   * @param clusterKey the key of the stable cluster; every node must still report it at the end
-   * @param serverImage the cluster's image, whose shell queries the nodes
    * @param clusterSpec the spec to record in the manifest
    */
   record Backup(
       String backupName,
       Optional<String> scheduleName,
       Instant startedAt,
-      String clusterName,
-      List<Node> nodes,
-      String clusterKey,
+      Servers servers,
       List<String> namespaces,
-      String serverImage,
+      Lineage lineage,
       JsonObject clusterSpec)
       implements JobTask {
     public Backup {
-      nodes = List.copyOf(nodes);
       namespaces = List.copyOf(namespaces);
     }
   }
@@ -44,24 +59,38 @@ public sealed interface JobTask {
    * Reads a manifest and writes nothing. Ends with {@link JobResult.Found}, or with {@link
    * JobResult.NoBackup} if no id is given and the destination has no complete backup.
    *
-   * @param backup absent for the newest complete backup
+   * @param backup absent for the last good backup of the cluster
    */
   record Find(Optional<BackupId> backup) implements JobTask {}
 
   /**
-   * Verifies every checksum, then restores every namespace of the backup. Ends with {@link
-   * JobResult.Restored}. It can be repeated after a failure.
+   * Verifies every checksum, then restores the namespaces. Ends with {@link JobResult.Restored}. It
+   * can be repeated after a failure.
    *
-   * @param overwrite whether existing records are replaced; otherwise they are kept
+   * @param sets empty for all records
    */
-  record Restore(BackupId backup, List<Node> nodes, boolean overwrite) implements JobTask {
-    public Restore {
-      nodes = List.copyOf(nodes);
-    }
-  }
+  record Restore(
+      BackupId backup,
+      Servers servers,
+      List<String> namespaces,
+      List<String> sets,
+      RestoreSpec.ExistingRecords existingRecords)
+      implements JobTask {}
 
-  /** Lists the backups of a schedule in the Job's namespace. Ends with {@link JobResult.Listed}. */
-  record ListBackups(String scheduleName) implements JobTask {}
+  /**
+   * Lists the good backups of a schedule. Ends with {@link JobResult.Listed}.
+   *
+   * @param confirm a backup that a person has confirmed, which is first recorded in the store
+   */
+  record ListBackups(String scheduleName, Optional<BackupId> confirm) implements JobTask {}
+
+  /**
+   * Describes the backups of all clusters for a person. Ends with {@link JobResult.Described}.
+   *
+   * @param before the last backup of the previous result, if that was incomplete
+   * @param confirm as in {@link ListBackups}
+   */
+  record Describe(Optional<BackupId> before, Optional<BackupId> confirm) implements JobTask {}
 
   /**
    * Deletes backups of a schedule, each manifest first. Ends with {@link JobResult.Deleted}. It can

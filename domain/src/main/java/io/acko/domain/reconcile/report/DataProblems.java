@@ -6,6 +6,7 @@ import io.acko.domain.disruption.RestartDowntime;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.DisruptionState;
@@ -59,6 +60,7 @@ final class DataProblems {
         isPlanned(input) && isAccepted(input, loss.namespaces())
             ? Problem.Severity.INFO
             : Problem.Severity.CRITICAL;
+    ClusterKey key = input.observed().resource().key();
     boolean lasts =
         !state.lostNodes().isEmpty()
             && state.lastStable().filter(stable -> stable.since().isAfter(loss.time())).isEmpty();
@@ -67,7 +69,13 @@ final class DataProblems {
             namespaces,
             "Records of namespace %s may be lost: %s had stopped without keeping the data"
                 .formatted(namespaces, pods))
-        .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING);
+        .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING)
+        .withAction(
+            Reason.RECORDS_MAY_BE_LOST
+                .action()
+                .replace(
+                    "acko restore",
+                    "acko restore %s -n %s".formatted(key.name(), key.namespace())));
   }
 
   private static boolean isPlanned(StatusInput input) {

@@ -158,7 +158,7 @@ final class FeatureProblems {
     return observed.kubernetes().backups().stream()
         .filter(BackupResource.Backup.class::isInstance)
         .map(BackupResource.Backup.class::cast)
-        .filter(backup -> !backup.metadata().deleting())
+        .filter(backup -> !backup.metadata().deleting() && !backup.isCopy())
         .filter(
             backup ->
                 backup.status().phase() == BackupPhase.COMPLETED

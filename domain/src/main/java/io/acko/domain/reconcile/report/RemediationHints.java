@@ -109,11 +109,11 @@ public final class RemediationHints {
       case BACKUP_DAMAGED -> "Repair the file from a copy, or restore an older backup.";
       case NAMESPACE_NOT_FOUND -> "Add the namespace to the cluster's spec.aerospikeConfig.";
       case NAMESPACE_NOT_EMPTY ->
-          "Restore into a new cluster, or set spec.overwrite to true to replace the records that are in the backup.";
+          "Set spec.existingRecords (--existing-records) to Keep to restore only the missing records, or to Overwrite to replace those in the backup.";
       case NAMESPACE_TOO_SMALL -> "Add pods or storage to the cluster.";
       case CLUSTER_DELETED ->
-          "Delete the restore, or retry it if a new cluster of that name should get the records.";
-      case BACKUP_SUPERSEDED -> "Delete this resource; any files of it stay in the store.";
+          "Delete this resource, or retry it if it is meant for the new cluster of that name.";
+      case ALREADY_ACCEPTED -> "Delete this resource; any files of it stay in the store.";
       case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";
       case CLUSTER_CHANGED -> "If this repeats, find out why Aerospike nodes leave the cluster.";
       case JOB_FAILED -> "Read the Job's log with kubectl logs --all-containers.";

@@ -2,12 +2,13 @@ package io.acko.domain.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.json.JsonArray;
+import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,24 +49,41 @@ class JobManifestTest {
         .map(task -> template(SampleJobs.PVC, JsonObject.EMPTY, task).map("spec"))
         .map(pod -> pod.list("containers").maps().getFirst().list("volumeMounts").maps().getLast())
         .map(mount -> mount.isTrue("readOnly"))
-        .containsExactly(false, true, true, true, false);
+        .containsExactly(false, true, true, true, false, true);
+  }
+
+  void jobRunsWhereTheClusterRunsUnlessItsSettingsDiffer() {
+    ClusterSpec cluster =
+        ClusterSpec.read(
+            Doc.of(
+                "{podSpec: {imagePullSecrets: [{name: a}], nodeSelector: {pool: db}, tolerations: [{key: db}], aerospikeContainer: {resources: {limits: {memory: 64Gi}}}}}"));
+    BackupJobSettings own = BackupJobSettings.read(Doc.of("{nodeSelector: {disk: big}}"));
+
+    JsonObject pod = template(SampleJobs.S3, own.beside(cluster).document(), BACKUP).map("spec");
+
+    assertThat(pod.list("imagePullSecrets")).isEqualTo(cluster.pod().imagePullSecrets());
+    assertThat(pod.list("tolerations")).isEqualTo(cluster.pod().tolerations());
+    assertThat(pod.map("nodeSelector")).isEqualTo(own.nodeSelector());
+    assertThat(pod.list("containers").maps().getFirst().text("resources", "limits", "memory"))
+        .contains("2Gi");
   }
 
   @Test
-  void backupUsesThePullSecretsOfTheCluster() {
-    JsonArray secrets = JsonArray.of(JsonObject.of("name", "registry"));
-    JsonObject spec = JsonObject.of("podSpec", JsonObject.of("imagePullSecrets", secrets));
+  void storedSpecHasNoValueOfAVariable() {
+    JsonObject spec = Doc.of("{podSpec: {sidecars: [{env: [{name: PASSWORD, value: hunter2}]}]}}");
     JobTask backup = SampleJobs.backup("nightly", 1, List.of(), "A1", spec);
 
-    assertThat(template(SampleJobs.S3, JsonObject.EMPTY, backup).at("spec", "imagePullSecrets"))
-        .contains(secrets);
+    assertThat(JsonPrinter.print(template(SampleJobs.S3, JsonObject.EMPTY, backup)))
+        .contains("PASSWORD")
+        .doesNotContain("hunter2");
   }
 
   @Test
   void openShiftAssignsTheUser() {
     BackupJob job = SampleJobs.job(SampleJobs.PVC, BackupJobSettings.DEFAULT, BACKUP);
     BackupJob onOpenShift =
-        new BackupJob("shop", "a", job.owner(), job.destination(), job.settings(), true, BACKUP);
+        new BackupJob(
+            job.cluster(), "a", job.owner(), job.destination(), job.settings(), true, BACKUP);
 
     assertThat(JsonPrinter.print(JobManifest.of(job))).contains("runAsUser", "fsGroup");
     assertThat(JsonPrinter.print(JobManifest.of(onOpenShift)))

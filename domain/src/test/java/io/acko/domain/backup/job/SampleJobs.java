@@ -4,6 +4,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.List;
@@ -15,9 +17,17 @@ public final class SampleJobs {
   public static final String CLUSTER_KEY = "A1B2C3D4E5F6";
   public static final BackupDestination S3 =
       new BackupDestination.S3(
-          "backups", "demo", Optional.empty(), Optional.empty(), Optional.of("keys"));
+          "backups",
+          "demo",
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of("keys"),
+          Optional.empty());
   public static final BackupDestination PVC = new BackupDestination.Pvc("backups", "");
 
+  public static final JobTask.Lineage LINEAGE =
+      new JobTask.Lineage(new Uid("first"), Instant.EPOCH, Optional.empty(), List.of());
+  private static final List<String> NAMESPACES = List.of("test", "cache");
   private static final List<JobTask.Node> NODES = List.of(new JobTask.Node("demo-0-0", 3000));
 
   private SampleJobs() {}
@@ -26,21 +36,30 @@ public final class SampleJobs {
   public static BackupJob job(
       BackupDestination destination, BackupJobSettings settings, JobTask task) {
     BackupJob.Owner owner = new BackupJob.Owner("AerospikeBackup", "nightly-1", new Uid("uid-1"));
-    return new BackupJob("shop", "nightly-1", owner, destination, settings, false, task);
+    return new BackupJob(
+        new ClusterKey("shop", "demo"), "nightly-1", owner, destination, settings, false, task);
   }
 
   /** Returns a backup of the namespaces {@code test} and {@code cache} on a day of January. */
   public static JobTask.Backup backup(
       String schedule, int day, List<JobTask.Node> nodes, String key, JsonObject spec) {
+    return backup(schedule, day, nodes, key, spec, LINEAGE);
+  }
+
+  public static JobTask.Backup backup(
+      String schedule,
+      int day,
+      List<JobTask.Node> nodes,
+      String key,
+      JsonObject spec,
+      JobTask.Lineage lineage) {
     return new JobTask.Backup(
         schedule + "-" + day,
         Optional.of(schedule),
         Instant.parse("2026-01-%02dT00:00:00Z".formatted(day)),
-        "demo",
-        nodes,
-        key,
-        List.of("test", "cache"),
-        "aerospike:ce-8.1.1.1",
+        servers(nodes, key),
+        NAMESPACES,
+        lineage,
         spec);
   }
 
@@ -49,8 +68,23 @@ public final class SampleJobs {
     return List.of(
         backup("nightly", 1, NODES, CLUSTER_KEY, JsonObject.EMPTY),
         new JobTask.Find(Optional.empty()),
-        new JobTask.Restore(ID, NODES, false),
-        new JobTask.ListBackups("nightly"),
-        new JobTask.Delete("nightly", List.of(ID)));
+        restore(ID, NODES, CLUSTER_KEY, false),
+        new JobTask.ListBackups("nightly", Optional.empty()),
+        new JobTask.Delete("nightly", List.of(ID)),
+        new JobTask.Describe(Optional.empty(), Optional.empty()));
+  }
+
+  public static JobTask restore(
+      BackupId id, List<JobTask.Node> nodes, String key, boolean overwrite, String... sets) {
+    return new JobTask.Restore(
+        id,
+        servers(nodes, key),
+        NAMESPACES,
+        List.of(sets),
+        overwrite ? RestoreSpec.ExistingRecords.OVERWRITE : RestoreSpec.ExistingRecords.FAIL);
+  }
+
+  private static JobTask.Servers servers(List<JobTask.Node> nodes, String key) {
+    return new JobTask.Servers(nodes, key, "aerospike:ce-8.1.1.1");
   }
 }

@@ -204,7 +204,7 @@ class BootstrapPolicyTest {
   @Test
   void keepsTheFieldsThatTheUserAddsToTheRestore() {
     observe(FAILED);
-    JsonObject edited = manifest().overlaidBy(Doc.of("{spec: {overwrite: true}}"));
+    JsonObject edited = manifest().overlaidBy(Doc.of("{spec: {existingRecords: Overwrite}}"));
     cluster.withBackups(BackupFixtures.restore(edited, FAILED));
 
     assertThat(restoreSteps()).isEmpty();

@@ -2,10 +2,11 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
+import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,7 +21,6 @@ import picocli.CommandLine.Spec;
       "Back up a cluster now.",
       "Without --to, it uses the destination and Job settings of the cluster's schedule. Retention never deletes this backup."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:requested; with --wait, the backup is complete",
@@ -28,12 +28,9 @@ import picocli.CommandLine.Spec;
       "2:invalid option",
       "5:not finished within --timeout; still requested"
     })
-public final class BackupCommand implements Callable<Integer> {
-  private final CliEnvironment env;
+public final class BackupCommand extends StoreCommand {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster.")
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the AerospikeCluster.")
   private String cluster = "";
 
   @Option(
@@ -48,44 +45,41 @@ public final class BackupCommand implements Callable<Integer> {
       description = {"Store that gets the backup:", "s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX."})
   private Optional<String> to = Optional.empty();
 
-  @Option(
-      names = "--schedule",
-      paramLabel = "SCHEDULE",
-      description = "AerospikeBackupSchedule whose settings to use (default: the only one).")
-  private Optional<String> schedule = Optional.empty();
-
-  @Mixin private StoreOptions store = new StoreOptions();
   @Mixin private WaitOptions wait = new WaitOptions();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   public BackupCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
-  @Override
   public Integer call() {
-    if (to.isPresent() && schedule.isPresent()) {
-      throw new UsageException("--to and --schedule both set the destination; use one of them");
+    if (cluster.isEmpty()) {
+      throw new UsageException("name the cluster: acko backup NAME");
     }
-    Optional<BackupDestination> destination = store.parse(to);
+    Optional<JsonObject> given = settingsOf(to);
     return new StoredClusterLoader(env, connection, spec.commandLine())
         .read(
             cluster,
-            (services, key, _) -> {
-              BackupRunner runner = new BackupRunner(env, services, key, spec.commandLine());
-              return destination.isPresent()
-                  ? create(runner, JsonObject.of("destination", destination.get().toJson()))
-                  : runner.withSchedule(schedule, "--to", settings -> create(runner, settings));
-            });
+            (services, key, _) ->
+                withSettings(given, services, key, settings -> backUp(services, key, settings)));
   }
 
-  private int create(BackupRunner runner, JsonObject settings) {
-    return runner.create(
-        BackupKind.BACKUP,
-        name,
+  private int backUp(CliServices services, ClusterKey key, JsonObject settings) {
+    JsonObject fields =
         JsonObject.build()
+            .put("clusterName", cluster)
             .put("destination", settings.get("destination"))
-            .put("job", settings.get("job")),
+            .put("job", settings.get("job"))
+            .build();
+    return create(
+        services,
+        new BackupKey(BackupKind.BACKUP, key.namespace(), name.orElse(generatedName(key))),
+        fields,
         wait);
+  }
+
+  /** picocli could not create the subcommand, because it needs the environment. */
+  @Spec
+  void addSubcommand(CommandSpec own) {
+    own.addSubcommand("list", new CommandLine(new ListBackupsCommand(env)));
   }
 }

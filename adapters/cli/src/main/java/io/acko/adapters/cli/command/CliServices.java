@@ -3,6 +3,7 @@ package io.acko.adapters.cli.command;
 import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterReader;
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.usecase.EditCluster;
 import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PlanCluster;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
  * @param plan previews a spec change
  * @param reader reads the stored resource and its events
  * @param backups creates and reads backups, restores and schedules
+ * @param jobs runs the Job that lists a store
  * @param namespace the default namespace of the kubeconfig context
  * @param disconnect closes the connection
  */
@@ -34,6 +36,7 @@ public record CliServices(
     PlanCluster plan,
     ClusterReader reader,
     BackupClient backups,
+    JobRepository jobs,
     String namespace,
     Runnable disconnect)
     implements AutoCloseable {

@@ -2,32 +2,30 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
-import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.RestoreSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates an AerospikeRestore. */
 @Command(
     name = "restore",
     description = {
       "Restore a backup into a cluster.",
-      "Select the backup with --backup, --from or --schedule. Without --overwrite, the Aerospike namespaces must be empty."
+      "Without --backup or --from, it restores the cluster's last good backup from the store of its schedule."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:requested; with --wait, the records are restored",
@@ -35,10 +33,7 @@ import picocli.CommandLine.Spec;
       "2:invalid option",
       "5:not finished within --timeout; still requested"
     })
-public final class RestoreCommand implements Callable<Integer> {
-  private final CliEnvironment env;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class RestoreCommand extends StoreCommand {
 
   @Parameters(paramLabel = "NAME", description = "Name of the AerospikeCluster to write to.")
   private String cluster = "";
@@ -56,83 +51,97 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "URL",
       description = {
-        "A backup, or a store to use its newest backup:",
+        "A backup, or a store to use the cluster's last good backup:",
         "s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX."
       })
   private Optional<String> from = Optional.empty();
 
   @Option(
-      names = "--schedule",
-      paramLabel = "SCHEDULE",
-      description = "Restore the newest backup at the destination of this schedule of the cluster.")
-  private Optional<String> schedule = Optional.empty();
+      names = "--existing-records",
+      paramLabel = "Fail|Keep|Overwrite",
+      description =
+          "Fail (default) needs empty namespaces, Keep restores only missing records, and Overwrite also replaces those in the backup.")
+  private RestoreSpec.ExistingRecords existingRecords = RestoreSpec.ExistingRecords.FAIL;
 
   @Option(
-      names = "--overwrite",
-      description = "Replace existing records with those in the backup. Other records stay.")
-  private boolean overwrite;
+      names = "--aerospike-namespace",
+      paramLabel = "NAME",
+      description = "Restore only this Aerospike namespace. Repeatable.")
+  private List<String> namespaces = new ArrayList<>();
 
-  @Mixin private StoreOptions store = new StoreOptions();
+  @Option(names = "--set", paramLabel = "NAME", description = "Restore only this set. Repeatable.")
+  private List<String> sets = new ArrayList<>();
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      description = "Backup to restore, from acko backup list.")
+  private Optional<String> backupId = Optional.empty();
+
   @Mixin private WaitOptions wait = new WaitOptions();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   public RestoreCommand(CliEnvironment env) {
-    this.env = env;
+    super(env);
   }
 
   @Override
   public Integer call() {
-    if (Stream.of(backup, from, schedule).flatMap(Optional::stream).count() != 1) {
+    if (Stream.of(backup, from, schedule).flatMap(Optional::stream).count() > 1) {
       throw new UsageException(
-          "select the backup with exactly one of --backup, --from and --schedule");
+          "select the backup with only one of --backup, --from and --schedule");
     }
     Optional<String> url = from.map(text -> text.replaceFirst("/+$", ""));
     Optional<String> id =
         url.map(text -> text.substring(text.lastIndexOf('/') + 1))
             .filter(last -> BackupId.parse(last).isPresent());
-    Optional<BackupDestination> source =
-        store.parse(
-            url.map(text -> id.isEmpty() ? text : text.substring(0, text.lastIndexOf('/'))));
+    Optional<JsonObject> given =
+        settingsOf(url.map(text -> id.isEmpty() ? text : text.substring(0, text.lastIndexOf('/'))));
     return new StoredClusterLoader(env, connection, spec.commandLine())
         .read(
             cluster,
             (services, key, _) -> {
-              BackupRunner runner = new BackupRunner(env, services, key, spec.commandLine());
-              JsonObjectBuilder restore = JsonObject.build().put("overwrite", overwrite);
-              if (source.isPresent()) {
-                return create(
-                    runner, restore.put("source", source.get().toJson()).putText("backupId", id));
-              }
-              if (backup.isPresent()) {
-                return ofBackup(services, key, runner, restore);
-              }
-              return runner.withSchedule(
-                  schedule,
-                  "--from",
-                  settings ->
-                      create(
-                          runner,
-                          restore
-                              .put("source", settings.get("destination"))
-                              .put("job", RestoreSpec.inheritedJob(settings))));
+              JsonObjectBuilder restore =
+                  JsonObject.build().putText("backupId", backupId.or(() -> id));
+              return backup.isPresent()
+                  ? ofBackup(services, key, restore)
+                  : withSettings(
+                      given,
+                      services,
+                      key,
+                      settings ->
+                          restore(
+                              services,
+                              key,
+                              restore
+                                  .put("source", settings.get("destination"))
+                                  .putUnlessEmpty("job", RestoreSpec.inheritedJob(settings))));
             });
   }
 
   /** The operator would wait for a backup that does not exist, so a wrong name is reported here. */
-  private int ofBackup(
-      CliServices services, ClusterKey key, BackupRunner runner, JsonObjectBuilder restore) {
+  private int ofBackup(CliServices services, ClusterKey key, JsonObjectBuilder restore) {
     BackupKey source = new BackupKey(BackupKind.BACKUP, key.namespace(), backup.orElseThrow());
     return switch (services.backups().stored(source)) {
       case ReadResult.Found<JsonObject> _ ->
-          create(runner, restore.put("backupName", source.name()));
+          restore(services, key, restore.put("backupName", source.name()));
       case ReadResult.NotFound<JsonObject> _ ->
-          runner.fail(source, "does not exist; check the name, or give its location with --from");
-      case ReadResult.Unknown<JsonObject>(String why) ->
-          runner.fail(source, "cannot be read: " + why);
+          fail(source + " does not exist; check the name, or give its location with --from");
+      case ReadResult.Unknown<JsonObject>(String why) -> fail(source + " cannot be read: " + why);
     };
   }
 
-  private int create(BackupRunner runner, JsonObjectBuilder restore) {
-    return runner.create(BackupKind.RESTORE, name, restore, wait);
+  private int restore(CliServices services, ClusterKey key, JsonObjectBuilder source) {
+    JsonObject fields =
+        source
+            .put("clusterName", cluster)
+            .put("existingRecords", existingRecords.text())
+            .putUnlessEmpty("namespaces", JsonArray.ofTexts(namespaces))
+            .putUnlessEmpty("sets", JsonArray.ofTexts(sets))
+            .build();
+    return create(
+        services,
+        new BackupKey(BackupKind.RESTORE, key.namespace(), name.orElse(generatedName(key))),
+        fields,
+        wait);
   }
 }

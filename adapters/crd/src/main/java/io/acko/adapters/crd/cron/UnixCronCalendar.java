@@ -6,19 +6,46 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.CircuitBreakerOverrides;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.regex.Pattern;
 
-/** Evaluates cron expressions with cron-utils. */
+/** Evaluates cron expressions with cron-utils, and the further forms that a CronJob accepts. */
 public final class UnixCronCalendar implements CronCalendar {
+  private static final Map<String, String> MACROS =
+      Map.of(
+          "@yearly",
+          "0 0 1 1 *",
+          "@annually",
+          "0 0 1 1 *",
+          "@monthly",
+          "0 0 1 * *",
+          "@weekly",
+          "0 0 * * 0",
+          "@daily",
+          "0 0 * * *",
+          "@midnight",
+          "0 0 * * *",
+          "@hourly",
+          "0 * * * *");
+  private static final Pattern STEP = Pattern.compile("(\\*|\\w++)(-\\w++)?/(\\d{1,9})");
+  private static final int[] FIRST = {0, 0, 1, 1, 0};
+  private static final int[] LAST = {59, 23, 31, 12, 6};
+
   @Override
   public Reading<Instant> next(String expression, String timeZone, Instant after) {
+    if (expression.startsWith("@every ")) {
+      return nextMultiple(expression.substring("@every ".length()), after);
+    }
     try {
       CronParser parser =
           new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
-      return ExecutionTime.forCron(parser.parse(expression))
+      return ExecutionTime.forCron(parser.parse(plain(expression.strip())))
           .nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneId.of(timeZone)))
           .map(ZonedDateTime::toInstant)
           .<Reading<Instant>>map(Reading.Known::new)
@@ -26,5 +53,32 @@ public final class UnixCronCalendar implements CronCalendar {
     } catch (RuntimeException e) {
       return new Reading.Unknown<>(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Intervals count from 1970, so that the times do not depend on when the operator started. */
+  private static Reading<Instant> nextMultiple(String interval, Instant after) {
+    long seconds =
+        60 * CircuitBreakerOverrides.duration(interval).map(Duration::toMinutes).orElse(0L);
+    return seconds == 0
+        ? new Reading.Unknown<>("@every needs an interval of at least 1m")
+        : new Reading.Known<>(
+            Instant.ofEpochSecond((after.getEpochSecond() / seconds + 1) * seconds));
+  }
+
+  /** A step that exceeds its field selects only the first value. */
+  private static String plain(String expression) {
+    String[] fields = MACROS.getOrDefault(expression, expression).replace('?', '*').split("\\s+");
+    for (int i = 0; i < Math.min(fields.length, FIRST.length); i++) {
+      int first = FIRST[i];
+      int span = LAST[i] - first;
+      fields[i] =
+          STEP.matcher(fields[i])
+              .replaceAll(
+                  step ->
+                      Integer.parseInt(step.group(3)) > span
+                          ? step.group(1).replace("*", String.valueOf(first))
+                          : step.group());
+    }
+    return String.join(" ", fields);
   }
 }

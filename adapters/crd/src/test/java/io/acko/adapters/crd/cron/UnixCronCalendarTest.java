@@ -72,4 +72,17 @@ class UnixCronCalendarTest {
     assertThat(calendar.next("0 2 * * *", "Berlin", Instant.EPOCH).unknownReason())
         .hasValueSatisfying(reason -> assertThat(reason).contains("Berlin"));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "@daily,0 0 * * *",
+    "0 2 ? * MON,0 2 * * 1",
+    "0 */24 * * *,0 0 * * *",
+    "5/60 * * * *,5 * * * *",
+    "@every 2h,0 */2 * * *"
+  })
+  void acceptsWhatACronJobAccepts(String expression, String plain) {
+    assertThat(calendar.next(expression, "UTC", Instant.EPOCH))
+        .isEqualTo(calendar.next(plain, "UTC", Instant.EPOCH));
+  }
 }

@@ -10,6 +10,7 @@ import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.ClusterEvent;
@@ -69,13 +70,23 @@ public final class KubernetesBackupRepository implements BackupRepository {
   }
 
   @Override
+  public StepOutcome annotate(BackupMetadata resource, String name, String value) {
+    JsonObject metadata = identity(resource).with("annotations", JsonObject.of(name, value));
+    return patch(resource, RestClient.ContentType.MERGE_PATCH, JsonObject.of("metadata", metadata));
+  }
+
+  @Override
   public StepOutcome removeRetryTokens(BackupMetadata resource) {
     GuardedJsonPatch patch = GuardedJsonPatch.ofObject(precondition(resource));
     resource
         .retryTokens()
         .forEach(token -> patch.removeAnnotation(token.annotation(), token.value()));
+    return patch(resource, RestClient.ContentType.JSON_PATCH, patch.build());
+  }
+
+  private StepOutcome patch(BackupMetadata resource, RestClient.ContentType type, JsonValue body) {
     ApiPath path = ApiPath.of(resource.key()).with("fieldManager", fieldManager);
-    return mapper.write(() -> api.patch(path, RestClient.ContentType.JSON_PATCH, patch.build()));
+    return mapper.write(() -> api.patch(path, type, body));
   }
 
   @Override
@@ -97,9 +108,7 @@ public final class KubernetesBackupRepository implements BackupRepository {
 
   @Override
   public StepOutcome deleteBackup(BackupMetadata backup) {
-    JsonObject preconditions =
-        JsonObject.ofTexts(
-            Map.of("uid", backup.uid().text(), "resourceVersion", backup.version().text()));
+    JsonObject preconditions = identity(backup);
     return mapper.delete(
         () -> api.delete(ApiPath.of(backup.key()), JsonObject.of("preconditions", preconditions)));
   }
@@ -113,5 +122,10 @@ public final class KubernetesBackupRepository implements BackupRepository {
 
   private static WritePrecondition precondition(BackupMetadata resource) {
     return new WritePrecondition(resource.uid(), resource.version());
+  }
+
+  private static JsonObject identity(BackupMetadata resource) {
+    return JsonObject.ofTexts(
+        Map.of("uid", resource.uid().text(), "resourceVersion", resource.version().text()));
   }
 }

@@ -6,12 +6,17 @@ import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.backup.job.JobResults;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.Uid;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads and writes the Jobs of backups, restores and schedules, without a cache. */
 public final class KubernetesJobRepository implements JobRepository {
@@ -39,7 +44,25 @@ public final class KubernetesJobRepository implements JobRepository {
             ApiPath.collection(namespace, "v1", "pods")
                 .with("labelSelector", BackupJob.OWNER_UID_LABEL + "=" + owner.text()))
         .map(pods -> pods.list("items").maps().stream().map(UncachedReader::stripped).toList())
-        .map(pods -> new ObservedJob(job.found(), pods));
+        .map(
+            pods ->
+                new ObservedJob(
+                    job.found(), pods, job.found().flatMap(one -> warning(namespace, one, pods))));
+  }
+
+  /** Only an Event says that a quota refuses the pod, or that its volume cannot be mounted. */
+  private Optional<ObservedEvent> warning(String namespace, JsonObject job, List<JsonObject> pods) {
+    if (pods.stream().anyMatch(JobResults::hasStartedContainer)) {
+      return Optional.empty();
+    }
+    Uid subject = ObservedObject.uidOf(pods.isEmpty() ? job : pods.getFirst());
+    ApiPath warnings =
+        ApiPath.collection(namespace, "v1", "events")
+            .with("fieldSelector", "type=Warning,involvedObject.uid=" + subject.text());
+    return reader
+        .items(warnings)
+        .known()
+        .flatMap(all -> ObservedEvent.latest(all.stream().map(ObservedEvent::of)));
   }
 
   @Override

@@ -198,7 +198,8 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
             Optional.of(time.plusSeconds(1)),
             Optional.of(time.plusSeconds(2)),
             Optional.of("hash"),
-            List.of(new BackupId("20260131T020000Z-a-b")));
+            List.of(new BackupId("20260131T020000Z-a-b")),
+            Optional.empty());
 
     assertThat(stored.status()).isEqualTo(BackupScheduleStatus.NONE);
     repository()
@@ -225,7 +226,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
       RESTORE  | {backupName: null}                   | true
       RESTORE  | {source: {pvc: {claimName: c}}}      | true
       RESTORE  | {backupId: a}                        | true
-      RESTORE  | {overwrite: true}                    | false
+      RESTORE  | {existingRecords: Overwrite}                    | false
       SCHEDULE | {clusterName: other}                 | true
       SCHEDULE | {destination: {pvc: {claimName: d}}} | false
       """)

@@ -103,7 +103,8 @@ class BackupScheduleGaugesTest {
             Optional.empty(),
             Optional.of(last),
             Optional.empty(),
-            List.of()));
+            List.of(),
+            Optional.empty()));
   }
 
   private static double hours(int hours) {

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.backup;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.backup.SimulatedBackupStore.Lineage;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -10,7 +11,6 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
-import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ final class JobContainers {
     return switch (name) {
       case "check-store" -> List.of(inStore(this::prepare));
       case "back-up" -> inParts(this::scan);
-      case "check-cluster" -> List.of(this::checkCluster);
+      case "check-cluster", "prepare-cluster" -> List.of(this::checkCluster);
       case "write-manifest" -> List.of(inStore(this::writeManifest));
       case "find-backup" -> List.of(inStore(this::find));
       case "verify-checksums" -> List.of(inStore(this::requireBackup));
@@ -92,10 +92,18 @@ final class JobContainers {
 
   private Action inStore(Action action) {
     return () ->
-        store.outage().map(reason -> reason.text() + " The store refuses the request").or(action);
+        store
+            .outage()
+            .map(reason -> reason.text() + " The store refuses the request")
+            .or(this::requireDirectory)
+            .or(action);
   }
 
   private Optional<String> prepare() {
+    owned()
+        .filter(id -> !store.complete().contains(id))
+        .toList()
+        .forEach(store.directories()::remove);
     variables.put(
         "BACKUP_ID", variable("ID_PREFIX") + "-" + JsonDigest.of(pod.uid().text()).substring(0, 8));
     store
@@ -138,16 +146,52 @@ final class JobContainers {
   }
 
   private Optional<String> writeManifest() {
+    store.setLineage(id(), lineage());
     store.setComplete(id(), true);
     return report("BackedUp", JsonObject.of("backup", summary()));
   }
 
+  /** The next attempt may have deleted the files of a pod that still runs. */
+  private Optional<String> requireDirectory() {
+    boolean writes = variables.containsKey("ID_PREFIX") && variables.containsKey("BACKUP_ID");
+    return Optional.of("JobFailed Files are missing")
+        .filter(_ -> writes && !store.directories().containsKey(id()));
+  }
+
+  private Lineage lineage() {
+    Lineage own =
+        new Lineage(Lineage.GOOD, id(), variable("CLUSTER_UID"), variable("NO_LOSS_SINCE"));
+    if (store.complete().isEmpty()) {
+      return own;
+    }
+    String last = store.complete().getLast();
+    boolean restored =
+        store.good().getLast().equals(variable("RESTORED_ID"))
+            && last.compareTo(variable("RESTORED_AT")) < 0;
+    String previous = restored ? store.good().getLast() : last;
+    Lineage before = store.lineage(previous).orElse(own);
+    if (!restored && !before.clusterUid().equals(own.clusterUid())) {
+      return own.interrupted("NewCluster", id());
+    }
+    if (!restored && !before.noLossSince().equals(own.noLossSince())) {
+      return own.interrupted("LossReported", id());
+    }
+    boolean dropped =
+        words("NAMESPACES").stream()
+            .filter(name -> !words("CACHES").contains(name))
+            .anyMatch(
+                name -> 3 * store.keys(id(), name).size() < 2 * store.keys(previous, name).size());
+    return dropped
+        ? own.interrupted("RecordsDropped", id())
+        : own.interrupted(before.state(), before.since());
+  }
+
   private Optional<String> find() {
-    if (!variables.containsKey("BACKUP_ID")) {
+    if (id().isEmpty()) {
       if (store.complete().isEmpty()) {
         return report("NoBackup", JsonObject.EMPTY);
       }
-      variables.put("BACKUP_ID", store.complete().getLast());
+      variables.put("BACKUP_ID", store.good().getLast());
     }
     return requireBackup().or(() -> report("Found", JsonObject.of("backup", summary())));
   }
@@ -162,10 +206,13 @@ final class JobContainers {
     List<JsonObject> counts = new ArrayList<>();
     for (var namespace : directory().records().entrySet()) {
       String name = namespace.getKey();
+      if (!words("NAMESPACES").contains(name)) {
+        continue;
+      }
       SortedMap<String, String> records = namespace.getValue();
       for (String key : part(List.copyOf(records.keySet()), part)) {
         Optional<DataPath> path = connect(name);
-        if (variable("WRITE_FLAGS").contains("--unique")
+        if (!variable("EXISTING_RECORDS").equals("Overwrite")
             && path.filter(one -> one.read(key) instanceof DataPath.Read.Found).isPresent()) {
           continue;
         }
@@ -192,20 +239,13 @@ final class JobContainers {
   }
 
   private Optional<String> list() {
-    List<String> complete = owned().filter(store.complete()::contains).toList();
-    List<String> incomplete =
-        owned()
-            .filter(
-                id ->
-                    !complete.contains(id)
-                        && complete.stream().anyMatch(one -> id.compareTo(one) < 0))
-            .toList();
+    store.confirm(variable("CONFIRM"));
+    List<String> complete = owned().filter(store.good()::contains).toList();
     return report(
         "Listed",
         JsonObject.build()
             .put("completeCount", complete.size())
             .put("complete", JsonArray.ofTexts(complete))
-            .put("incomplete", JsonArray.ofTexts(incomplete))
             .build());
   }
 
@@ -242,7 +282,15 @@ final class JobContainers {
   }
 
   private Optional<String> report(String kind, JsonObject fields) {
-    result = fields.with("result", JsonValue.of(kind));
+    String unconfirmed =
+        store.complete().reversed().stream()
+            .limit(1)
+            .filter(id -> !store.good().contains(id))
+            .map(id -> id + " " + store.state(id))
+            .findAny()
+            .orElse("");
+    result =
+        fields.overlaidBy(JsonObject.ofTexts(Map.of("result", kind, "unconfirmed", unconfirmed)));
     return Optional.empty();
   }
 

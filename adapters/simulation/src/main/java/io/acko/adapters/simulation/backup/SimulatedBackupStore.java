@@ -4,6 +4,7 @@ import io.acko.domain.failure.FailureReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,6 +14,7 @@ public final class SimulatedBackupStore {
   private final SortedMap<String, Directory> directories = new TreeMap<>();
   private Optional<FailureReason> outage = Optional.empty();
   private long recordBytes = 100;
+  private final SortedMap<String, Lineage> lineages = new TreeMap<>();
 
   /**
    * The files of one attempt.
@@ -23,6 +25,52 @@ public final class SimulatedBackupStore {
    */
   public record Directory(
       String owner, SortedMap<String, SortedMap<String, String>> records, boolean complete) {}
+
+  /**
+   * The lineage in a manifest, with the effect of a confirmation.
+   *
+   * @param since the backup with which the state began
+   */
+  record Lineage(String state, String since, String clusterUid, String noLossSince) {
+    static final String GOOD = "Good";
+
+    Lineage interrupted(String why, String id) {
+      return new Lineage(why, id, clusterUid, noLossSince);
+    }
+  }
+
+  /** A backup that a test has added has no lineage, and is good. */
+  Optional<Lineage> lineage(String id) {
+    return Optional.ofNullable(lineages.get(id));
+  }
+
+  void setLineage(String id, Lineage lineage) {
+    lineages.put(id, lineage);
+  }
+
+  String state(String id) {
+    return lineage(id).map(Lineage::state).orElse(Lineage.GOOD);
+  }
+
+  List<String> good() {
+    return complete().stream().filter(id -> state(id).equals(Lineage.GOOD)).toList();
+  }
+
+  void confirm(String id) {
+    if (complete().contains(id)) {
+      lineages.replaceAll(
+          (_, one) ->
+              one.since().compareTo(id) <= 0 ? one.interrupted(Lineage.GOOD, one.since()) : one);
+    }
+  }
+
+  /** Returns the keys that a backup has of a namespace. */
+  public Set<String> keys(String id, String namespace) {
+    return Optional.ofNullable(directories.get(id))
+        .map(files -> files.records().get(namespace))
+        .map(SortedMap::keySet)
+        .orElse(Set.of());
+  }
 
   /** Returns the directories by backup id. The map can be changed. */
   public SortedMap<String, Directory> directories() {

@@ -20,6 +20,8 @@ public enum SimulationProfile {
   SPEC_FUZZ,
   /** Edits that cannot complete and are reverted. */
   REVERTS,
+  /** Scheduled backups and restores through disasters. */
+  BACKUPS,
   /** A fixed sequence of changes without faults. */
   BASIC,
   /** The mix of profiles that the build runs. */
@@ -34,6 +36,7 @@ public enum SimulationProfile {
       case CHAOS -> Scenario.chaos(seed);
       case SPEC_FUZZ -> Scenario.specFuzz(seed);
       case REVERTS -> Scenario.of(Scenario.Profile.REVERTS, seed);
+      case BACKUPS -> Scenario.of(Scenario.Profile.BACKUPS, seed);
       case BASIC -> Scenario.basic(seed);
       case MIXED -> ProfileMix.of(seed);
     };

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import java.util.List;
@@ -32,5 +33,10 @@ public interface InjectedBug {
   /** Returns the response that the reconcile receives instead. */
   default IoResponse onResponse(IoRequest call, IoResponse response) {
     return response;
+  }
+
+  /** Returns the port with which the operator runs the Jobs of backups. */
+  default JobRepository onJobs(JobRepository jobs) {
+    return jobs;
   }
 }

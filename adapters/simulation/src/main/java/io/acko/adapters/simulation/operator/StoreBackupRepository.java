@@ -105,6 +105,23 @@ public final class StoreBackupRepository implements BackupRepository {
   }
 
   @Override
+  public StepOutcome annotate(BackupMetadata resource, String name, String value) {
+    ObjectKey key = keyOf(resource.key());
+    JsonObject patch =
+        JsonObject.of("metadata", JsonObject.of("annotations", JsonObject.of(name, value)));
+    return writeExisting(
+        FaultInjectingApi.Verb.PATCH,
+        key,
+        () ->
+            api.store()
+                .edit(
+                    StoreWriter.OPERATOR,
+                    key,
+                    unchanged(resource),
+                    object -> object.overlaidBy(patch)));
+  }
+
+  @Override
   public StepOutcome removeRetryTokens(BackupMetadata resource) {
     ObjectKey key = keyOf(resource.key());
     List<ForceRetryAnnotation> tokens = resource.retryTokens();

@@ -36,7 +36,8 @@ public final class StoreJobRepository implements JobRepository {
                 .filter(
                     pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(Optional.of(owner.text())))
                 .map(StoredObject::body)
-                .toList()));
+                .toList(),
+            Optional.empty()));
   }
 
   @Override

@@ -17,7 +17,7 @@ public final class OracleViolations {
     this.engine = engine;
   }
 
-  void report(Oracle oracle, String message) {
+  public void report(Oracle oracle, String message) {
     if (all.stream().filter(one -> one.oracle().equals(oracle.name())).count() < MAX_PER_ORACLE) {
       engine.addTrace("oracle", oracle.name(), message);
       all.add(new OracleViolation(oracle.name(), engine.clock().elapsed(), message));

@@ -99,7 +99,7 @@ public record Scenario(
       case CHAOS -> chaos(seed);
       case DELETES -> deletes(seed);
       case SPEC_FUZZ -> specFuzz(seed);
-      case REVERTS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
+      case REVERTS, BACKUPS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
       case ROLL,
           ROLL_WITH_PVCS,
           GROW,
@@ -186,6 +186,8 @@ public record Scenario(
     REVERTS,
     /** Refill restarts on PVCs under faults, with client writes, deletes and truncations. */
     DELETES,
+    /** Scheduled backups and restores through disasters. */
+    BACKUPS,
     /** An image change. This and the following profiles make one change, without faults. */
     ROLL,
     ROLL_WITH_PVCS,

@@ -84,6 +84,11 @@ public final class Simulation implements OperatorListener {
   }
 
   private SimulationResult runScenario() {
+    if (scenario.profile() == Profile.BACKUPS) {
+      // Restores bring old records back, and a schedule is never idle, so the phases do not apply.
+      new BackupWorkload(env, scenario.injectedBug(), oracles.violations()).run();
+      return outcome();
+    }
     HistoryLoad load = new HistoryLoad(env, oracles);
     DurabilityOracle writes = new DurabilityOracle(load.client(), oracles.violations());
     load.beginWhenReady();
@@ -111,6 +116,7 @@ public final class Simulation implements OperatorListener {
 
   private void runWorkload(HistoryLoad load) {
     switch (scenario.profile()) {
+      case BACKUPS -> throw new IllegalStateException("backups have their own client");
       case BASIC -> BasicWorkload.run(env);
       case SWARM, CHAOS -> SwarmWorkload.run(env, scenario, load);
       case SHORT -> SwarmWorkload.runShort(env, scenario, load);

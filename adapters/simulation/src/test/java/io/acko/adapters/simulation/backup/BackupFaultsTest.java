@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.Simulation;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +79,34 @@ class BackupFaultsTest {
 
     assertThat(violations(Workload.BACKUP, Fault.KILL_SERVER, bug))
         .anyMatch(one -> one.contains("lacks records"));
+  }
+
+  @Test
+  void randomSeedsCatchARetentionThatIgnoresTheLineage() {
+    InjectedBug bug =
+        new InjectedBug() {
+          @Override
+          public JobRepository onJobs(JobRepository jobs) {
+            return new JobBug(BackupFaultsTest::withoutLineage, UnaryOperator.identity())
+                .apply(jobs);
+          }
+        };
+
+    assertThat(
+            LongStream.range(1, 200)
+                .mapToObj(
+                    seed -> Simulation.run(Scenario.of(Scenario.Profile.BACKUPS, seed).with(bug)))
+                .anyMatch(result -> result.violations().toString().contains("the last backup of")))
+        .isTrue();
+  }
+
+  /** Makes every backup seem to continue the previous one. */
+  private static JsonObject withoutLineage(JsonObject job) {
+    return JsonParser.parse(
+            JsonPrinter.print(job)
+                .replaceAll("((CLUSTER_UID|NO_LOSS_SINCE|CACHES)\",\"value\":\")[^\"]*", "$1test"))
+        .orElseThrow()
+        .asMap();
   }
 
   @Test
@@ -218,7 +250,8 @@ class BackupFaultsTest {
         seen.pods().stream()
             .map(pod -> JsonPrinter.print(pod).replaceAll("(written)(\\W+)\\d+", "$1$241"))
             .map(text -> JsonParser.parse(text).orElseThrow().asMap())
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   /** Changes the Jobs that the operator creates, or what it reads of them. */

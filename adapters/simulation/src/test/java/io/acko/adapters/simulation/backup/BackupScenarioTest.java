@@ -6,17 +6,19 @@ import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStatus;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Backups, restores and schedules against the simulated cluster, one behaviour at a time. */
@@ -174,7 +176,7 @@ class BackupScenarioTest {
         .startsWith("NamespaceNotEmpty: Namespace test already has 1 records");
     assertThat(fixture.read("key-2")).isEmpty();
 
-    fixture.patch(restore, "{\"spec\":{\"overwrite\":true}}");
+    fixture.patch(restore, "{\"spec\":{\"existingRecords\":\"Overwrite\"}}");
     fixture.await(restore, BackupPhase.COMPLETED);
     assertThat(fixture.read("key-1")).contains("key-1");
   }
@@ -367,24 +369,43 @@ class BackupScenarioTest {
     fixture.awaitReason(fixture.schedule(), "Forbidden");
   }
 
-  @Test
-  void scheduledBackupsCopiedWithoutStatusDoNotRunAgain() {
+  void resourceWithoutItsStatusRunsAgainOnlyByForce() {
     BackupFixture fixture = withRecords();
-    List<ObjectKey> copies =
-        Stream.of("01", "02", "03")
-            .map(day -> fixture.backup("hourly-202501" + day + "0000"))
-            .toList();
-    copies.forEach(
-        copy ->
-            fixture.patch(
-                copy, "{\"metadata\":{\"labels\":{\"acko.io/backup-schedule\":\"hourly\"}}}"));
-    fixture.await(copies.getLast(), BackupPhase.COMPLETED);
-    fixture.engine.run(Duration.ofMinutes(2));
+    ObjectKey backup = fixture.backup("one");
+    fixture.await(backup, BackupPhase.COMPLETED);
+    fixture.objects.updateStatus(
+        StoreWriter.USER, backup, WriteCondition.ANY, new ObjectStatus.Fields(JsonObject.EMPTY));
+    fixture.engine.run(HOURS);
 
-    assertThat(fixture.ready(copies.getFirst())).startsWith("BackupSuperseded");
+    assertThat(fixture.ready(backup)).startsWith("AlreadyAccepted");
     assertThat(fixture.store.complete()).hasSize(1);
-    fixture.force(copies.getFirst());
-    fixture.await(copies.getFirst(), BackupPhase.COMPLETED);
+    fixture.force(backup);
+    fixture.await(backup, BackupPhase.COMPLETED);
+  }
+
+  @Test
+  void keepRestoresOnlyTheMissingRecords() {
+    BackupFixture fixture = withBackup();
+    fixture.write("key-1", "newer");
+    ObjectKey restore =
+        fixture.create(
+            BackupKind.RESTORE,
+            "one",
+            "\"existingRecords\":\"Keep\",\"source\":" + BackupFixture.DESTINATION);
+
+    fixture.awaitReason(restore, "Restored: Restored 39 records");
+    assertThat(fixture.read("key-1")).contains("newer");
+  }
+
+  @Test
+  void recordThatAClientWritesDuringARestoreFailsIt() {
+    BackupFixture fixture = withBackup();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.await(restore, BackupPhase.RUNNING);
+    fixture.write("key-1", "early");
+
+    fixture.awaitReason(restore, "NamespaceNotEmpty: Clients wrote");
+    assertThat(fixture.ready(restore)).contains("39 records written, 1 already existed");
   }
 
   @Test
@@ -432,7 +453,7 @@ class BackupScenarioTest {
         fixture.create(
             BackupKind.RESTORE,
             "one",
-            "\"overwrite\":true,\"source\":" + BackupFixture.DESTINATION);
+            "\"existingRecords\":\"Overwrite\",\"source\":" + BackupFixture.DESTINATION);
     fixture.await(() -> fixture.ready(restore).contains("step restore"));
     fixture.await(
         () ->
@@ -454,7 +475,7 @@ class BackupScenarioTest {
 
     fixture.write("key-1", "first record after the loss");
     fixture.engine.run(Duration.ofHours(1));
-    assertThat(fixture.store.complete()).hasSize(2).startsWith(OLD);
+    assertThat(fixture.store.complete()).hasSize(4).startsWith(OLD);
   }
 
   @Test

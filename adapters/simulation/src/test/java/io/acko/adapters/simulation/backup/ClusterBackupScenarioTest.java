@@ -80,7 +80,7 @@ class ClusterBackupScenarioTest {
   void recordsOfAnEarlyClientNeedOverwrite() {
     failOnRecordOfEarlyClient();
 
-    fixture.patch(RESTORE, "{\"spec\":{\"overwrite\":true}}");
+    fixture.patch(RESTORE, "{\"spec\":{\"existingRecords\":\"Overwrite\"}}");
     awaitRestored();
   }
 

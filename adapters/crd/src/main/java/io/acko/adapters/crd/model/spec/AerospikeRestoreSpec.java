@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code spec} of an AerospikeRestore. */
@@ -40,15 +41,17 @@ public record AerospikeRestoreSpec(
         @Nullable BackupLocationSpec source,
     @JsonPropertyDescription(
             "The directory of one backup at the source, as in status.backup.id. Defaults to"
-                + " the newest complete backup.")
+                + " the last good backup of the cluster.")
         @Nullable String backupId,
     @JsonPropertyDescription(
             "Whether the restore completes without data if the source has no complete "
                 + "backup. An unreachable store is always a failure.")
         @Nullable Boolean allowNoBackup,
     @JsonPropertyDescription(
-            "Whether the namespaces may already have records. Records in the backup replace"
-                + " those with the same key, and all others are kept. UDF modules and"
-                + " secondary indexes with the same name are always replaced.")
-        @Nullable Boolean overwrite,
+            "Fail (the default) needs empty namespaces. Keep restores only the missing records. Overwrite also replaces those with the same key. No record is deleted.")
+        @Nullable String existingRecords,
+    @JsonPropertyDescription("Aerospike namespaces to restore. Defaults to all in the backup.")
+        @Nullable List<String> namespaces,
+    @JsonPropertyDescription("Sets to restore. Defaults to all records.")
+        @Nullable List<String> sets,
     @JsonPropertyDescription("Settings of the Jobs.") @Nullable BackupJobSpec job) {}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -41,10 +42,17 @@ record BackupJobSpec(
     @JsonPropertyDescription("Security context of the pod. Its fields replace the defaults.")
         @SchemaFrom(type = PodSecurityContext.class)
         @Nullable JsonNode securityContext,
-    @JsonPropertyDescription("Node selector of the pod.")
+    @JsonPropertyDescription("Node selector of the pod. Defaults to that of the cluster.")
         @Nullable Map<String, String> nodeSelector,
-    @JsonPropertyDescription("Tolerations of the pod.") @SchemaFrom(type = Toleration[].class)
+    @JsonPropertyDescription("Tolerations of the pod. Defaults to those of the cluster.")
+        @SchemaFrom(type = Toleration[].class)
         @Nullable JsonNode tolerations,
-    @JsonPropertyDescription("Secrets for pulling the images.")
+    @JsonPropertyDescription("Secrets for pulling the images, besides those of the cluster.")
         @SchemaFrom(type = LocalObjectReference[].class)
-        @Nullable JsonNode imagePullSecrets) {}
+        @Nullable JsonNode imagePullSecrets,
+    @JsonPropertyDescription("Affinity of the pod. Defaults to the node affinity of the cluster.")
+        @SchemaFrom(type = FreeForm.class)
+        @Nullable JsonNode affinity,
+    @JsonPropertyDescription("Further variables for absctl and rclone, such as HTTPS_PROXY.")
+        @SchemaFrom(type = EnvVar[].class)
+        @Nullable JsonNode env) {}

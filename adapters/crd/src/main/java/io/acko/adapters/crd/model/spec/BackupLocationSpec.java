@@ -7,9 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** Where backups are stored. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record BackupLocationSpec(
-    @JsonPropertyDescription("A bucket of an S3-compatible store. Set either s3 or pvc.")
+    @JsonPropertyDescription("A bucket of an S3-compatible store. Set exactly one store.")
         @Nullable S3LocationSpec s3,
-    @JsonPropertyDescription("A PVC. Set either s3 or pvc.") @Nullable PvcLocationSpec pvc) {
+    @JsonPropertyDescription("A container of Azure Blob Storage. Set exactly one store.")
+        @Nullable AzureLocationSpec azure,
+    @JsonPropertyDescription("A PVC. Set exactly one store.") @Nullable PvcLocationSpec pvc) {
 
   /** A CEL rule: the location is the same. The Secret, the region and the endpoint may change. */
   static final String UNCHANGED =
@@ -18,5 +20,7 @@ record BackupLocationSpec(
           + " && (!has(self.s3.prefix) || self.s3.prefix == oldSelf.s3.prefix)))"
           + " && has(self.pvc) == has(oldSelf.pvc) && (!has(self.pvc) || (self.pvc.claimName == oldSelf.pvc.claimName"
           + " && has(self.pvc.prefix) == has(oldSelf.pvc.prefix)"
-          + " && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))";
+          + " && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))"
+          + " && has(self.azure) == has(oldSelf.azure) && (!has(self.azure) || (self.azure.container == oldSelf.azure.container"
+          + " && self.azure.?prefix == oldSelf.azure.?prefix))";
 }

@@ -22,4 +22,6 @@ record S3LocationSpec(
             "Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Only the Job"
                 + " reads it. Without it, the Job uses the workload identity of "
                 + "job.serviceAccountName.")
-        @Nullable String credentialsSecretName) {}
+        @Nullable String credentialsSecretName,
+    @JsonPropertyDescription("Secret with the key ca.crt, if the store has a private CA.")
+        @Nullable String caSecretName) {}

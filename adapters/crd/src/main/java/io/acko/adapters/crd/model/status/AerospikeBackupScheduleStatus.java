@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.JobAttempts;
+import io.acko.domain.status.UnconfirmedBackup;
 import io.fabric8.generator.annotation.Min;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,9 @@ public record AerospikeBackupScheduleStatus(
         Optional<String> retentionAppliedFor,
     @JsonPropertyDescription(
             "IDs of the backups that the retention has selected and not yet deleted.")
-        List<String> pendingDeletions) {
+        List<String> pendingDeletions,
+    @JsonPropertyDescription("ID and state of the newest backup, if a person has to confirm it.")
+        Optional<String> unconfirmedBackup) {
 
   /** Converts a domain value. */
   public static AerospikeBackupScheduleStatus of(BackupScheduleStatus status) {
@@ -49,7 +52,8 @@ public record AerospikeBackupScheduleStatus(
         status.nextScheduleTime(),
         status.lastSuccessfulTime(),
         status.retentionAppliedFor(),
-        status.pendingDeletions().stream().map(BackupId::text).toList());
+        status.pendingDeletions().stream().map(BackupId::text).toList(),
+        status.unconfirmed().map(UnconfirmedBackup::text));
   }
 
   /**
@@ -64,6 +68,7 @@ public record AerospikeBackupScheduleStatus(
         nextScheduleTime,
         lastSuccessfulTime,
         retentionAppliedFor,
-        pendingDeletions.stream().flatMap(id -> BackupId.parse(id).stream()).toList());
+        pendingDeletions.stream().flatMap(id -> BackupId.parse(id).stream()).toList(),
+        unconfirmedBackup.flatMap(UnconfirmedBackup::parse));
   }
 }

@@ -16,7 +16,10 @@ record BackupSummaryStatus(
     @JsonPropertyDescription("Number of records in all namespaces.") @Min(0) long records,
     @JsonPropertyDescription("Size of the compressed files in bytes.") @Min(0) long sizeBytes,
     @JsonPropertyDescription("The Aerospike namespaces in the backup.")
-        List<NamespaceEntry> namespaces) {
+        List<NamespaceEntry> namespaces,
+    @JsonPropertyDescription(
+            "What the backup lacks, and whether it or a newer one was unconfirmed.")
+        List<String> warnings) {
 
   /** What the backup contains of one namespace. */
   record NamespaceEntry(
@@ -36,7 +39,8 @@ record BackupSummaryStatus(
         backup.sizeBytes(),
         backup.namespaces().stream()
             .map(one -> new NamespaceEntry(one.name(), one.records(), one.dataBytes()))
-            .toList());
+            .toList(),
+        backup.warnings());
   }
 
   BackupSummary toDomain() {
@@ -48,6 +52,7 @@ record BackupSummaryStatus(
         sizeBytes,
         namespaces.stream()
             .map(one -> new BackupSummary.Namespace(one.name(), one.records(), one.dataBytes()))
-            .toList());
+            .toList(),
+        warnings);
   }
 }

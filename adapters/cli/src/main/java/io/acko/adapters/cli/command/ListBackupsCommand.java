@@ -1,0 +1,133 @@
+package io.acko.adapters.cli.command;
+
+import io.acko.adapters.cli.output.ProgressPrinter;
+import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.backup.job.JobManifest;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobResults;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists a store through a Job of its own, so it needs neither the cluster nor the operator. */
+@Command(
+    name = "list",
+    description = "List the backups in a store, newest first. It runs a Job in the namespace.")
+final class ListBackupsCommand extends StoreCommand {
+  /** Removes the Job of an interrupted command. */
+  private static final JsonObject CLEANUP =
+      JsonObject.of("spec", JsonObject.of("ttlSecondsAfterFinished", JsonValue.of(60)));
+
+  @Parameters(paramLabel = "NAME", description = "Name of the cluster, which need not exist.")
+  private String name = "";
+
+  @Option(names = "--from", paramLabel = "URL", description = "Store, such as s3://BUCKET/PREFIX.")
+  private Optional<String> from = Optional.empty();
+
+  @Option(
+      names = "--confirm",
+      paramLabel = "ID",
+      description = "First confirm that the data of this backup is right.")
+  private Optional<String> confirm = Optional.empty();
+
+  ListBackupsCommand(CliEnvironment env) {
+    super(env);
+  }
+
+  @Override
+  public Integer call() {
+    Optional<JsonObject> given = settingsOf(from);
+    try (CliServices services = connection.open(env)) {
+      ClusterKey key = connection.key(services, name);
+      return withSettings(given, services, key, settings -> list(services, key, settings));
+    }
+  }
+
+  private int list(CliServices services, ClusterKey key, JsonObject settings) {
+    BackupSpec store = BackupSpec.read(settings);
+    BackupDestination destination =
+        store
+            .destination()
+            .orElseThrow(() -> new UsageException("the schedule has no valid store"));
+    JsonObject cluster = services.reader().stored(key).found().orElse(JsonObject.EMPTY);
+    BackupJobSettings job = store.job().beside(ClusterSpec.read(cluster.map("spec")));
+    List<List<String>> rows = new ArrayList<>();
+    while (true) {
+      String jobName = "acko-list-" + UUID.randomUUID().toString().substring(0, 8);
+      Optional<BackupId> last =
+          rows.reversed().stream().findFirst().map(row -> new BackupId(row.getFirst()));
+      JobTask task = new JobTask.Describe(last, confirm.map(BackupId::new));
+      BackupJob.Owner owner = new BackupJob.Owner("", "", new Uid(jobName));
+      JobResult result =
+          run(services.jobs(), new BackupJob(key, jobName, owner, destination, job, false, task));
+      if (!(result instanceof JobResult.Described page)) {
+        return fail(
+            result instanceof JobResult.Failed(var why) ? why.message() : result.toString());
+      }
+      rows.addAll(page.rows());
+      if (page.rows().size() >= page.count() || page.rows().isEmpty()) {
+        return print(rows, destination);
+      }
+    }
+  }
+
+  private int print(List<List<String>> rows, BackupDestination store) {
+    out().println(rows.size() + " complete backups in " + store.url());
+    rows.addFirst(List.of("id", "cluster", "state", "line", "records"));
+    // Wrapping would break the IDs, which are there to be copied.
+    new TextWriter(out(), Short.MAX_VALUE).table("", rows);
+    return confirm
+        .filter(id -> rows.stream().noneMatch(row -> row.containsAll(List.of(id, "Good"))))
+        .map(id -> fail(id + " was not confirmed: it is no backup of this cluster"))
+        .orElse(0);
+  }
+
+  private JobResult run(JobRepository jobs, BackupJob job) {
+    String namespace = job.cluster().namespace();
+    ProgressPrinter progress = new ProgressPrinter(spec.commandLine().getErr(), false);
+    Instant start = env.time().now();
+    Optional<String> error = error(jobs.create(JobManifest.of(job).overlaidBy(CLEANUP)));
+    while (error.isEmpty()) {
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+      Reading<ObservedJob> read = jobs.read(namespace, job.name(), job.owner().uid());
+      ObservedJob seen = read.known().orElse(ObservedJob.NONE);
+      Instant now = env.time().now();
+      Optional<JobResult> result = seen.job().flatMap(one -> JobResults.of(one, seen.pods(), now));
+      if (result.isPresent()) {
+        var _ = jobs.delete(namespace, job.name(), ObservedObject.uidOf(seen.job().orElseThrow()));
+        return result.get();
+      }
+      JobResults.obstacle(seen).ifPresent(why -> progress.show(Duration.between(start, now), why));
+      if (seen.job().isEmpty()) {
+        error = Optional.of(read.unknownReason().orElse("it was deleted"));
+      }
+    }
+    return new JobResult.Failed(
+        new Failure.Rejected(FailureReason.JOB_FAILED, "Cannot run the Job: " + error.get()));
+  }
+}
