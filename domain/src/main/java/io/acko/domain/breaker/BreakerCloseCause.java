@@ -1,19 +1,10 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.json.ApiEnum;
+
 /** Why a circuit breaker closed. */
-public enum BreakerCloseCause {
-  INPUT_CHANGED("InputChanged"),
-  FORCED("Forced"),
-  TRIAL_SUCCEEDED("TrialSucceeded");
-
-  private final String text;
-
-  BreakerCloseCause(String text) {
-    this.text = text;
-  }
-
-  /** Returns the name used in the Kubernetes API. */
-  public String text() {
-    return text;
-  }
+public enum BreakerCloseCause implements ApiEnum {
+  INPUT_CHANGED,
+  FORCED,
+  TRIAL_SUCCEEDED
 }

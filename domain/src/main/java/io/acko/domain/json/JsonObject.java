@@ -4,8 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable JSON object, sorted by key. */
@@ -84,10 +82,8 @@ public final class JsonObject implements JsonValue {
   }
 
   /** Returns the choice whose text equals the value. */
-  public <T> Optional<T> choice(String name, T[] choices, Function<T, String> textOf) {
-    return text(name)
-        .flatMap(
-            text -> Stream.of(choices).filter(one -> textOf.apply(one).equals(text)).findAny());
+  public <T extends ApiEnum> Optional<T> choice(String name, T[] choices) {
+    return text(name).flatMap(text -> ApiEnum.parse(choices, text));
   }
 
   /** Returns a nested object, for a section whose presence matters even when it is empty. */

@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +26,7 @@ public record NetworkSettings(
     Optional<SeedLoadBalancer> seedLoadBalancer) {
 
   /** The type of a Kubernetes Service. */
-  public enum ServiceType {
+  public enum ServiceType implements ApiEnum {
     CLUSTER_IP("ClusterIP"),
     NODE_PORT("NodePort"),
     LOAD_BALANCER("LoadBalancer");
@@ -37,6 +38,7 @@ public record NetworkSettings(
     }
 
     /** The value in the Kubernetes API. */
+    @Override
     public String text() {
       return text;
     }
@@ -47,9 +49,7 @@ public record NetworkSettings(
 
     static PodService read(JsonObject service) {
       return new PodService(
-          service
-              .choice("serviceType", ServiceType.values(), ServiceType::text)
-              .orElse(ServiceType.CLUSTER_IP),
+          service.choice("serviceType", ServiceType.values()).orElse(ServiceType.CLUSTER_IP),
           CustomMetadata.read(service.map("metadata")));
     }
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
@@ -41,20 +42,9 @@ public record PodSettings(
   private static final int DEFAULT_GRACE_SECONDS = 60;
 
   /** The {@code podManagementPolicy} of the StatefulSets. */
-  public enum ManagementPolicy {
-    PARALLEL("Parallel"),
-    ORDERED_READY("OrderedReady");
-
-    private final String text;
-
-    ManagementPolicy(String text) {
-      this.text = text;
-    }
-
-    /** The value in the Kubernetes API. */
-    public String text() {
-      return text;
-    }
+  public enum ManagementPolicy implements ApiEnum {
+    PARALLEL,
+    ORDERED_READY
   }
 
   /** The fields of each Kubernetes probe that replace the operator's defaults. */
@@ -118,7 +108,7 @@ public record PodSettings(
         pod.isTrue("readinessGateEnabled"),
         Duration.ofSeconds(
             pod.integer("terminationGracePeriodSeconds").orElse(DEFAULT_GRACE_SECONDS)),
-        pod.choice("podManagementPolicy", ManagementPolicy.values(), ManagementPolicy::text)
+        pod.choice("podManagementPolicy", ManagementPolicy.values())
             .orElse(ManagementPolicy.PARALLEL));
   }
 }

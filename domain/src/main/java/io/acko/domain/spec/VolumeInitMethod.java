@@ -1,9 +1,9 @@
 package io.acko.domain.spec;
 
-import java.util.Arrays;
+import io.acko.domain.json.ApiEnum;
 
 /** How a volume is initialized or wiped. The names are ACKO's. */
-public enum VolumeInitMethod {
+public enum VolumeInitMethod implements ApiEnum {
   NONE("none", true, true),
   /** Deletes all files, including the hidden ones that ACKO leaves (F064). */
   DELETE_FILES("deleteFiles", true, false),
@@ -25,17 +25,14 @@ public enum VolumeInitMethod {
   }
 
   /** Returns the value in the API. */
+  @Override
   public String text() {
     return text;
   }
 
   /** Parses a method; {@link #NONE} if it is unknown or unsupported for the volume mode. */
   static VolumeInitMethod read(String text, boolean block) {
-    return Arrays.stream(values())
-        .filter(method -> method.text.equals(text))
-        .filter(method -> method.supports(block))
-        .findFirst()
-        .orElse(NONE);
+    return ApiEnum.parse(values(), text).filter(method -> method.supports(block)).orElse(NONE);
   }
 
   /** Returns whether the method works on a block volume, or else on a filesystem volume. */

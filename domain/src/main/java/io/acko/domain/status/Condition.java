@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import java.time.Instant;
 
 /**
@@ -16,21 +17,10 @@ public record Condition(
     Instant lastTransitionTime) {
 
   /** The status of a condition. */
-  public enum Status {
-    TRUE("True"),
-    FALSE("False"),
-    UNKNOWN("Unknown");
-
-    private final String text;
-
-    Status(String text) {
-      this.text = text;
-    }
-
-    /** Returns the name used in the Kubernetes API. */
-    public String text() {
-      return text;
-    }
+  public enum Status implements ApiEnum {
+    TRUE,
+    FALSE,
+    UNKNOWN;
 
     public static Status of(boolean value) {
       return value ? TRUE : FALSE;

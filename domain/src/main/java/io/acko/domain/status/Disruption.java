@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
@@ -31,24 +32,13 @@ public record Disruption(
     Stage stage) {
 
   /** How far a disruption has come. */
-  public enum Stage {
+  public enum Stage implements ApiEnum {
     /** It has passed the checks once. Its write may have been sent, but shows no effect yet. */
-    RECORDED("Recorded"),
+    RECORDED,
     /** Its pods have stopped, and the cluster has not been stable since. */
-    STARTED("Started"),
+    STARTED,
     /** It is no longer wanted, but a delayed write could still carry it out (ADR 0047). */
-    CANCELLED("Cancelled");
-
-    private final String text;
-
-    Stage(String text) {
-      this.text = text;
-    }
-
-    /** The value in the API. */
-    public String text() {
-      return text;
-    }
+    CANCELLED
   }
 
   /** Creates a recorded disruption. */

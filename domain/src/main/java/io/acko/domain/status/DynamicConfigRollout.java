@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
@@ -31,7 +32,7 @@ public record DynamicConfigRollout(
     Instant startTime) {
 
   /** The stage of a rollout. */
-  public enum Stage {
+  public enum Stage implements ApiEnum {
     /** The previous values are recorded, and the new values are being set. */
     APPLYING,
     /** The change failed or was superseded, and the previous values are being restored. */

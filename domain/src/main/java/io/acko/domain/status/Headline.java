@@ -1,9 +1,9 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,18 +18,13 @@ import java.util.stream.Collectors;
  */
 public record Headline(State state, List<Problem> shown, String message, String data) {
   /** The column {@code STATUS}, most urgent first. */
-  public enum State {
+  public enum State implements ApiEnum {
     FAILED,
     DEGRADED,
     UPDATING,
     PAUSED,
     HIBERNATED,
-    HEALTHY;
-
-    /** Returns the name used in the Kubernetes API. */
-    public String text() {
-      return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
-    }
+    HEALTHY
   }
 
   public Headline {

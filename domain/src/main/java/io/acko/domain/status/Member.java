@@ -1,11 +1,11 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An entry of {@code status.internal.members}: an Aerospike node that has joined the cluster.
@@ -30,7 +30,7 @@ public record Member(Uid pod, State state, int outages, Optional<Instant> return
   }
 
   /** Whether the node is still in the cluster. A problem's text is also its event reason. */
-  public enum State {
+  public enum State implements ApiEnum {
     JOINED("Joined"),
     UNREACHABLE("MemberUnreachable"),
     LEFT("MemberLeft"),
@@ -43,12 +43,9 @@ public record Member(Uid pod, State state, int outages, Optional<Instant> return
     }
 
     /** Returns the name used in the Kubernetes API. */
+    @Override
     public String text() {
       return text;
-    }
-
-    public static Optional<State> of(String text) {
-      return Stream.of(values()).filter(state -> state.text.equals(text)).findFirst();
     }
   }
 

@@ -1,15 +1,14 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The progress of an on-demand operation, kept until it is removed from the spec.
@@ -31,25 +30,10 @@ public record OperationState(
     String message) {
 
   /** The phase of an operation. The names come from ACKO. */
-  public enum Stage {
-    IN_PROGRESS("InProgress"),
-    COMPLETED("Completed"),
-    ERROR("Error");
-
-    private final String text;
-
-    Stage(String text) {
-      this.text = text;
-    }
-
-    /** Returns the name used in the Kubernetes API. */
-    public String text() {
-      return text;
-    }
-
-    public static Optional<Stage> of(String text) {
-      return Stream.of(values()).filter(stage -> stage.text.equals(text)).findFirst();
-    }
+  public enum Stage implements ApiEnum {
+    IN_PROGRESS,
+    COMPLETED,
+    ERROR
   }
 
   public OperationState {

@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,7 @@ public record Problem(
           .thenComparing(Problem::subject);
 
   /** How urgently a problem needs a person. */
-  public enum Severity {
+  public enum Severity implements ApiEnum {
     /** Records are lost or unavailable, writes are rejected, or the spec cannot be applied. */
     CRITICAL,
     /** The cluster needs a person soon. */
@@ -32,6 +33,7 @@ public record Problem(
     INFO;
 
     /** Returns the name in the status and in alerts. */
+    @Override
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }

@@ -1,9 +1,9 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -28,32 +28,16 @@ public record Refill(
     String cause) {
 
   /** The progress of a refill. */
-  public enum Stage {
+  public enum Stage implements ApiEnum {
     /** The previous pod was deleted, and its replacement has no authorization yet. */
-    PENDING("Pending"),
+    PENDING,
     /** The replacement empties its storage once it has verified the other nodes itself. */
-    AUTHORIZED("Authorized"),
+    AUTHORIZED,
     /** The storage is empty, and the cluster is not yet stable. */
-    REFILLING("Refilling"),
-    COMPLETED("Completed"),
+    REFILLING,
+    COMPLETED,
     /** The pod starts with its stored records. */
-    ABANDONED("Abandoned");
-
-    private final String text;
-
-    Stage(String text) {
-      this.text = text;
-    }
-
-    /** The value in the API. */
-    public String text() {
-      return text;
-    }
-
-    /** The stage with this API value, if there is one. */
-    public static Optional<Stage> of(String text) {
-      return Arrays.stream(values()).filter(stage -> stage.text.equals(text)).findFirst();
-    }
+    ABANDONED
   }
 
   public Refill {

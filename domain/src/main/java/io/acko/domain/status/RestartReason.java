@@ -1,33 +1,22 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.OperationKind;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Why the operator restarts a pod. All names but the last three come from ACKO. */
-public enum RestartReason {
-  IMAGE_CHANGED("ImageChanged"),
-  CONFIG_CHANGED("ConfigChanged"),
-  POD_SPEC_CHANGED("PodSpecChanged"),
-  MANUAL_RESTART("ManualRestart"),
-  WARM_RESTART("WarmRestart"),
-  NODE_BLOCKED("NodeBlocked"),
-  NODE_GONE("NodeGone"),
-  NODE_LOST("NodeLost");
-
-  private final String text;
-
-  RestartReason(String text) {
-    this.text = text;
-  }
-
-  /** Returns the name used in the Kubernetes API. */
-  public String text() {
-    return text;
-  }
+public enum RestartReason implements ApiEnum {
+  IMAGE_CHANGED,
+  CONFIG_CHANGED,
+  POD_SPEC_CHANGED,
+  MANUAL_RESTART,
+  WARM_RESTART,
+  NODE_BLOCKED,
+  NODE_GONE,
+  NODE_LOST;
 
   public static Optional<RestartReason> of(String text) {
-    return Stream.of(values()).filter(reason -> reason.text.equals(text)).findFirst();
+    return ApiEnum.parse(values(), text);
   }
 
   /** The reason of the restarts that an on-demand operation causes. */

@@ -1,7 +1,7 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.ClusterSpec;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -68,8 +68,8 @@ public record FieldCheck(
   }
 
   /** Reports a non-empty scalar that is not the API value of one of the constants. */
-  public static <E> FieldCheck ifNotOneOf(E[] constants, Function<E, String> apiValue) {
-    return ifNotOneOf(Arrays.stream(constants).map(apiValue).toList());
+  public static FieldCheck ifNotOneOf(ApiEnum[] constants) {
+    return ifText(text -> ApiEnum.parse(constants, text).isEmpty());
   }
 
   /** Reports a field that is set to anything but an integer of at least {@code min}. */

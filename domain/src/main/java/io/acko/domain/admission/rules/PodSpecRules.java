@@ -45,7 +45,7 @@ final class PodSpecRules {
               POD + "podManagementPolicy",
               "'{}' is not a valid pod management policy",
               "use Parallel or OrderedReady",
-              ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)),
+              ifNotOneOf(ManagementPolicy.values())),
           ValidationRule.error(
               "grace-period-malformed",
               POD + "terminationGracePeriodSeconds",

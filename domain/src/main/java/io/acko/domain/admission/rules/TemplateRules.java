@@ -21,7 +21,7 @@ final class TemplateRules {
                   SCHEDULING + "podManagementPolicy",
                   "'{}' is not a valid pod management policy",
                   "use Parallel or OrderedReady",
-                  ifNotOneOf(ManagementPolicy.values(), ManagementPolicy::text)
+                  ifNotOneOf(ManagementPolicy.values())
                       .in(ValidationInput::templateContents, "scheduling.podManagementPolicy"))
               .forClustersAndTemplates(),
           ValidationRule.error(

@@ -1,5 +1,6 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import io.acko.domain.spec.Rack;
@@ -130,8 +131,7 @@ final class UpdateRules {
   private static Stream<RuleMatch> podManagement(ValidationInput before, ValidationInput after) {
     String then = before.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
     String now = after.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
-    boolean ran =
-        Stream.of(ManagementPolicy.values()).anyMatch(policy -> policy.text().equals(then));
+    boolean ran = ApiEnum.parse(ManagementPolicy.values(), then).isPresent();
     return then.equals(now) || !ran || !before.isComplete() || !after.isComplete()
         ? Stream.empty()
         : Stream.of(RuleMatch.of("spec.podSpec.podManagementPolicy", JsonValue.of(now), then));

@@ -1,9 +1,10 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.BackupKind;
 
 /** The resource kinds that admission validates. */
-public enum ValidatedResourceKind {
+public enum ValidatedResourceKind implements ApiEnum {
   CLUSTER("AerospikeCluster"),
   TEMPLATE("AerospikeClusterTemplate"),
   BACKUP(BackupKind.BACKUP.kind()),
@@ -26,6 +27,7 @@ public enum ValidatedResourceKind {
   }
 
   /** Returns the value of {@code kind} in the API. */
+  @Override
   public String text() {
     return text;
   }

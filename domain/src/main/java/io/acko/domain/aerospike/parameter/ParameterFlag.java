@@ -1,7 +1,9 @@
 package io.acko.domain.aerospike.parameter;
 
+import io.acko.domain.json.ApiEnum;
+
 /** A property of a parameter in the parameter table. */
-public enum ParameterFlag {
+public enum ParameterFlag implements ApiEnum {
   /** The server does not start without the parameter. */
   REQUIRED("required"),
   /** The parameter still works, but is deprecated. */
@@ -29,6 +31,7 @@ public enum ParameterFlag {
   }
 
   /** Returns the keyword in the table file. */
+  @Override
   public String text() {
     return text;
   }

@@ -1,7 +1,9 @@
 package io.acko.domain.aerospike.parameter;
 
+import io.acko.domain.json.ApiEnum;
+
 /** Whether {@code set-config} can change a parameter on a running server. */
-public enum ParameterMutability {
+public enum ParameterMutability implements ApiEnum {
   /** Dynamic, with the same range check as at startup. */
   DYNAMIC("live"),
   /** Dynamic, but without a range check: it accepts values that fail at startup. */
@@ -20,6 +22,7 @@ public enum ParameterMutability {
   }
 
   /** Returns the keyword in the table file. */
+  @Override
   public String text() {
     return text;
   }

@@ -1,10 +1,11 @@
 package io.acko.domain.aerospike.parameter;
 
-import java.util.ArrayList;
+import io.acko.domain.json.ApiEnum;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Parses one row of a parameter table file. A malformed row throws {@link IllegalStateException}.
@@ -14,10 +15,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
 
   static ParameterRowParser parse(String key, String text) {
     int slash = key.lastIndexOf('/');
-    List<String> cells = new ArrayList<>();
-    for (String cell : text.split("\\|", -1)) {
-      cells.add(cell.strip());
-    }
+    List<String> cells = Stream.of(text.split("\\|", -1)).map(String::strip).toList();
     return new ParameterRowParser(
         key.substring(0, Math.max(slash, 0)), key.substring(slash + 1), cells);
   }
@@ -63,7 +61,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
         form(),
         cells.get(1).equals("-") ? "" : cells.get(1),
         fallback(cells.get(2)),
-        setConfig(cells.get(3)),
+        keyword(ParameterMutability.values(), "set-config", cells.get(3)),
         isEnterpriseOnly(cells.get(4)),
         flags(),
         most(),
@@ -112,13 +110,9 @@ record ParameterRowParser(String context, String name, List<String> cells) {
         : new ParameterDefault.Literal(cell);
   }
 
-  private ParameterMutability setConfig(String cell) {
-    for (ParameterMutability one : ParameterMutability.values()) {
-      if (one.text().equals(cell)) {
-        return one;
-      }
-    }
-    throw new IllegalStateException(invalid("set-config", cell));
+  private <E extends ApiEnum> E keyword(E[] keywords, String what, String text) {
+    return ApiEnum.parse(keywords, text)
+        .orElseThrow(() -> new IllegalStateException(invalid(what, text)));
   }
 
   private boolean isEnterpriseOnly(String cell) {
@@ -133,17 +127,11 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     Set<ParameterFlag> found = EnumSet.noneOf(ParameterFlag.class);
     for (String text : texts(5)) {
       boolean counted = text.startsWith("repeated ") || text.startsWith("since ");
-      if (!counted && !found.addAll(flags(text))) {
+      if (!counted && !found.add(keyword(ParameterFlag.values(), "trait", text))) {
         throw new IllegalStateException(invalid("trait", text));
       }
     }
     return found;
-  }
-
-  private static List<ParameterFlag> flags(String text) {
-    return List.of(ParameterFlag.values()).stream()
-        .filter(flag -> flag.text().equals(text))
-        .toList();
   }
 
   private int most() {

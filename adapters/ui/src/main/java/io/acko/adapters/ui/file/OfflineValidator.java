@@ -14,6 +14,7 @@ import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,13 +47,8 @@ public final class OfflineValidator {
 
   /** Returns the resource's kind, or empty if it is not an {@code acko.io} kind. */
   public static Optional<ValidatedResourceKind> kind(ParsedResource given) {
-    boolean ours = given.apiVersion().startsWith("acko.io/");
-    for (ValidatedResourceKind kind : ValidatedResourceKind.values()) {
-      if (ours && kind.text().equals(given.kind())) {
-        return Optional.of(kind);
-      }
-    }
-    return Optional.empty();
+    return ApiEnum.parse(ValidatedResourceKind.values(), given.kind())
+        .filter(_ -> given.apiVersion().startsWith("acko.io/"));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.acko.adapters.crd.model.status;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
@@ -11,7 +12,6 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** One condition, in the format of the Kubernetes API conventions. */
@@ -61,10 +61,7 @@ record ConditionStatus(
   /** Returns nothing for a condition type that this operator does not know. */
   Optional<Condition> toDomain() {
     Condition.Status truth =
-        Arrays.stream(Condition.Status.values())
-            .filter(value -> value.text().equals(status))
-            .findFirst()
-            .orElse(Condition.Status.UNKNOWN);
+        ApiEnum.parse(Condition.Status.values(), status).orElse(Condition.Status.UNKNOWN);
     return ConditionType.of(type)
         .map(
             known ->

@@ -1,9 +1,9 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.status.DynamicConfigRollout;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -36,7 +36,7 @@ record DynamicConfigRolloutStatus(
                 values.forEach((command, value) -> previous.put(pod + SEPARATOR + command, value)));
     return new DynamicConfigRolloutStatus(
         rollout.configHash(),
-        text(rollout.stage()),
+        rollout.stage().text(),
         rollout.attempts(),
         StatusMaps.fromUids(rollout.pods()),
         rollout.desiredHashes(),
@@ -57,9 +57,7 @@ record DynamicConfigRolloutStatus(
                 .put(key.substring(end + 1), value);
           }
         });
-    return Arrays.stream(DynamicConfigRollout.Stage.values())
-        .filter(known -> text(known).equals(stage))
-        .findFirst()
+    return ApiEnum.parse(DynamicConfigRollout.Stage.values(), stage)
         .map(
             known ->
                 new DynamicConfigRollout(
@@ -71,13 +69,5 @@ record DynamicConfigRolloutStatus(
                     previous,
                     new TreeMap<>(rejected),
                     startTime));
-  }
-
-  private static String text(DynamicConfigRollout.Stage stage) {
-    return switch (stage) {
-      case APPLYING -> "Applying";
-      case RESTORING -> "Restoring";
-      case RESTORED -> "Restored";
-    };
   }
 }

@@ -2,12 +2,12 @@ package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -90,10 +90,7 @@ record JournalEntryStatus(
           default -> Optional.empty();
         };
     Disruption.Stage reached =
-        Arrays.stream(Disruption.Stage.values())
-            .filter(known -> known.text().equals(stage))
-            .findFirst()
-            .orElse(Disruption.Stage.CANCELLED);
+        ApiEnum.parse(Disruption.Stage.values(), stage).orElse(Disruption.Stage.CANCELLED);
     return parsed.map(
         known ->
             new Disruption(

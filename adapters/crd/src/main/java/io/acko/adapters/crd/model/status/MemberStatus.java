@@ -1,6 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Member;
 import java.time.Instant;
@@ -23,7 +24,7 @@ record MemberStatus(
   Member toDomain() {
     return new Member(
         new Uid(podUID),
-        Member.State.of(state).orElse(Member.State.JOINED),
+        ApiEnum.parse(Member.State.values(), state).orElse(Member.State.JOINED),
         outageCount,
         returnTime);
   }

@@ -1,6 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.status.OperationState;
 import java.util.List;
@@ -46,7 +47,8 @@ record OperationStatusEntry(
             new OperationState(
                 id,
                 OperationKind.of(kind).orElse(OperationKind.POD_RESTART),
-                OperationState.Stage.of(phase).orElse(OperationState.Stage.IN_PROGRESS),
+                ApiEnum.parse(OperationState.Stage.values(), phase)
+                    .orElse(OperationState.Stage.IN_PROGRESS),
                 StatusMaps.toUids(pods),
                 new TreeSet<>(completedPods),
                 new TreeSet<>(failedPods),

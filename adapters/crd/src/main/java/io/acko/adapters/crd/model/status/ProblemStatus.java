@@ -1,10 +1,10 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** One problem of a cluster. */
 record ProblemStatus(
@@ -28,10 +28,7 @@ record ProblemStatus(
   /** Returns nothing for a reason that this operator does not know. */
   Optional<Problem> toDomain() {
     Problem.Severity level =
-        Stream.of(Problem.Severity.values())
-            .filter(value -> value.text().equals(severity))
-            .findFirst()
-            .orElse(Problem.Severity.WARNING);
+        ApiEnum.parse(Problem.Severity.values(), severity).orElse(Problem.Severity.WARNING);
     return Reason.of(reason).map(known -> new Problem(known, level, subject, message, action));
   }
 }

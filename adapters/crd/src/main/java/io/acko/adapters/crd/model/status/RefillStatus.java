@@ -1,6 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
@@ -39,7 +40,7 @@ record RefillStatus(
 
   /** Returns nothing for an unknown phase, so that no pod is authorized. */
   Optional<Refill> toDomain() {
-    return Refill.Stage.of(phase)
+    return ApiEnum.parse(Refill.Stage.values(), phase)
         .map(
             stage ->
                 new Refill(

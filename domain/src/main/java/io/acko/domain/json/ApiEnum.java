@@ -1,0 +1,28 @@
+package io.acko.domain.json;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An enum whose constants are written as text, in the Kubernetes API or in a file. Renaming a
+ * constant changes its default text.
+ */
+public interface ApiEnum {
+  /** Returns the name of the constant. */
+  String name();
+
+  /** Returns the text; by default {@code InProgress} for {@code IN_PROGRESS}. */
+  default String text() {
+    StringBuilder text = new StringBuilder();
+    for (String word : name().split("_", -1)) {
+      text.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
+    }
+    return text.toString();
+  }
+
+  /** Returns the constant with this text, if there is one. */
+  static <E extends ApiEnum> Optional<E> parse(E[] constants, String text) {
+    return Stream.of(constants).filter(one -> one.text().equals(text)).findFirst();
+  }
+}
