@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 
 /** Domain types are records, enums, sealed interfaces, or final classes with final fields. */
 class DomainTypesTest {
-  /** Sealing it would force all policies into one package, and no code switches over it. */
-  private static final Set<String> OPEN_BY_DESIGN = Set.of("io.acko.domain.policy.ReconcilePolicy");
+  /** Sealing them would force all subtypes into one package, and no code switches over them. */
+  private static final Set<String> OPEN_BY_DESIGN =
+      Set.of("io.acko.domain.policy.ReconcilePolicy", "io.acko.domain.json.ApiEnum");
 
   /** Builders that live only inside the call that uses them. Their instance fields may change. */
   private static final Set<String> LOCAL_BUILDERS =

@@ -47,7 +47,7 @@ public final class PodImpactAnalyzer {
       Optional<OperationState> operation) {
     this.observed = observed;
     this.desired = desired;
-    this.names = observed.resource().names();
+    this.names = observed.names();
     this.before = before;
     this.after = after;
     this.configuration = configuration;

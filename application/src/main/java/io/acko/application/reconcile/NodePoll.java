@@ -45,10 +45,7 @@ public final class NodePoll {
             observed ->
                 new NodePoll(
                     observed,
-                    report
-                        .result()
-                        .flatMap(ReconcileResult::status)
-                        .orElse(observed.resource().status())));
+                    report.result().flatMap(ReconcileResult::status).orElse(observed.status())));
   }
 
   /** Queries the nodes and returns whether the cluster needs a reconcile. */

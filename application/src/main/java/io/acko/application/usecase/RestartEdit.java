@@ -76,13 +76,13 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
 
   private static boolean hasEnded(OnDemandOperation operation, JsonObject stored) {
     JsonObject progress = stored.map("status").map("operationStatus");
-    return progress.text("id").equals(Optional.of(operation.id()))
+    return progress.has("id", operation.id())
         && progress.text("phase").filter(ENDED::contains).isPresent();
   }
 
   private static Intent running(OnDemandOperation operation, JsonObject stored) {
     JsonObject progress = stored.map("status").map("operationStatus");
-    boolean started = progress.text("id").equals(Optional.of(operation.id()));
+    boolean started = progress.has("id", operation.id());
     return new EditResult.Rejected(
         "has an operation in progress: "
             + operation.kind().text()

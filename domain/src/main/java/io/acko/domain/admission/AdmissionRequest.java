@@ -5,6 +5,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolver;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public record AdmissionRequest(
 
   /** Returns the name of the template that a cluster refers to. */
   static Optional<String> templateName(JsonObject object) {
-    return object.text("spec", "templateRef", "name").filter(name -> !name.isEmpty());
+    return TemplateResolver.nameIn(object.map("spec"));
   }
 
   public AdmissionRequest withTemplates(Map<String, ReadResult<JsonObject>> found) {

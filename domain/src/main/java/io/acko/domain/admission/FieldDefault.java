@@ -3,6 +3,7 @@ package io.acko.domain.admission;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.EffectiveSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,13 +30,7 @@ record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
 
   /** As in ACKO, zero and the empty string count as unset. */
   private boolean isUnset(JsonObject object) {
-    return FieldPath.parse(path)
-        .in(object)
-        .filter(
-            given ->
-                !given.isEmpty()
-                    && given.asText().filter(t -> t.isEmpty() || t.equals("0")).isEmpty())
-        .isEmpty();
+    return FieldPath.parse(path).in(object).map(EffectiveSpec::isUnset).orElse(true);
   }
 
   /** Leaves the object unchanged if a parent of the field is not a map. */

@@ -1,14 +1,16 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.MonitoringSettings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sets defaults for fields whose value must not change with the operator version, such as the
@@ -19,6 +21,8 @@ import java.util.function.Predicate;
  * restored: otherwise the configuration hash would change and every pod would restart.
  */
 public final class SpecDefaulter {
+  private static final String CONFIG = "spec.aerospikeConfig.";
+  private static final String CLUSTER_NAME = CONFIG + "service.cluster-name";
   private static final JsonArray READ_WRITE_ONCE = JsonArray.ofTexts(List.of("ReadWriteOnce"));
 
   private SpecDefaulter() {}
@@ -45,23 +49,20 @@ public final class SpecDefaulter {
     Predicate<JsonObject> scrapes =
         exports.and(object -> isTrue(object, "spec.monitoring.serviceMonitor.enabled"));
     Predicate<JsonObject> onHost = object -> isTrue(object, "spec.podSpec.hostNetwork");
-    List<FieldDefault> defaults = new ArrayList<>();
-    defaults.add(
-        new FieldDefault(
-            "spec.monitoring.exporterImage", exports, JsonValue.of(MonitoringSettings.IMAGE)));
-    defaults.add(
-        new FieldDefault("spec.monitoring.port", exports, JsonValue.of(MonitoringSettings.PORT)));
-    defaults.add(
-        new FieldDefault(
-            "spec.monitoring.serviceMonitor.interval",
-            scrapes,
-            JsonValue.of(MonitoringSettings.INTERVAL)));
-    defaults.add(new FieldDefault("spec.podSpec.multiPodPerHost", onHost, JsonValue.of(false)));
-    defaults.add(
-        new FieldDefault(
-            "spec.podSpec.dnsPolicy", onHost, JsonValue.of("ClusterFirstWithHostNet")));
-    defaults.addAll(LegacyConfigDefaults.of(request));
-    return defaults;
+    Stream<FieldDefault> own =
+        Stream.of(
+            new FieldDefault(
+                "spec.monitoring.exporterImage", exports, JsonValue.of(MonitoringSettings.IMAGE)),
+            new FieldDefault(
+                "spec.monitoring.port", exports, JsonValue.of(MonitoringSettings.PORT)),
+            new FieldDefault(
+                "spec.monitoring.serviceMonitor.interval",
+                scrapes,
+                JsonValue.of(MonitoringSettings.INTERVAL)),
+            new FieldDefault("spec.podSpec.multiPodPerHost", onHost, JsonValue.of(false)),
+            new FieldDefault(
+                "spec.podSpec.dnsPolicy", onHost, JsonValue.of("ClusterFirstWithHostNet")));
+    return Stream.concat(own, ackoDefaults(request).stream()).toList();
   }
 
   private static List<FieldDefault> ofTemplate() {
@@ -75,14 +76,74 @@ public final class SpecDefaulter {
   }
 
   private static boolean isTrue(JsonObject object, String path) {
-    return text(object, path).equals(Optional.of("true"));
+    return at(object, path).flatMap(JsonValue::asText).equals(Optional.of("true"));
   }
 
   private static boolean isSection(JsonObject object, String path) {
-    return FieldPath.parse(path).in(object).filter(JsonObject.class::isInstance).isPresent();
+    return at(object, path).filter(JsonObject.class::isInstance).isPresent();
   }
 
-  private static Optional<String> text(JsonObject object, String path) {
-    return FieldPath.parse(path).in(object).flatMap(JsonValue::asText);
+  /**
+   * The defaults that ACKO's webhook wrote into {@code aerospikeConfig}. They are preserved on
+   * update, but never added.
+   *
+   * <p>Returns one default for each field in which the stored object has ACKO's default value.
+   */
+  private static List<FieldDefault> ackoDefaults(AdmissionRequest request) {
+    Optional<JsonObject> template = template(request);
+    if (request.before().isEmpty() || template.isEmpty()) {
+      return List.of();
+    }
+    return writtenByAcko(request.after()).entrySet().stream()
+        .filter(one -> at(request.before().get(), one.getKey()).equals(Optional.of(one.getValue())))
+        .filter(one -> at(template.get(), one.getKey()).isEmpty())
+        .filter(one -> !one.getKey().equals(CLUSTER_NAME) || !runsUnnamed(request.before().get()))
+        .map(one -> new FieldDefault(one.getKey(), _ -> true, one.getValue()))
+        .toList();
+  }
+
+  /**
+   * Returns whether the last valid spec sets no {@code cluster-name}. The stored name may then be a
+   * rename that the reconcile has rejected, and the user must be able to remove it.
+   */
+  private static boolean runsUnnamed(JsonObject stored) {
+    return stored
+        .at("status", "internal", "acceptedSpec")
+        .or(() -> stored.at("status", "appliedSpec"))
+        .filter(spec -> at(JsonObject.of("spec", spec), CLUSTER_NAME).isEmpty())
+        .isPresent();
+  }
+
+  private static TreeMap<String, JsonValue> writtenByAcko(JsonObject object) {
+    TreeMap<String, JsonValue> defaults = new TreeMap<>();
+    defaults.put(CLUSTER_NAME, JsonValue.of(object.text("metadata", "name").orElse("")));
+    defaults.put(CONFIG + "service.proto-fd-max", JsonValue.of(15_000));
+    defaults.put(CONFIG + "network.service.port", JsonValue.of(3000));
+    defaults.put(CONFIG + "network.fabric.port", JsonValue.of(3001));
+    defaults.put(CONFIG + "network.heartbeat.port", JsonValue.of(3002));
+    defaults.put(CONFIG + "network.heartbeat.mode", JsonValue.of("mesh"));
+    return defaults;
+  }
+
+  /**
+   * Returns the template with its overrides, which take precedence over defaults; empty if the
+   * template is unknown.
+   */
+  private static Optional<JsonObject> template(AdmissionRequest request) {
+    JsonObject overrides = request.after().map("spec").map("overrides");
+    return AdmissionRequest.templateName(request.after())
+        .map(request::template)
+        .map(
+            result ->
+                result instanceof ReadResult.NotFound
+                    ? Optional.of(JsonObject.EMPTY)
+                    : result.found())
+        .orElse(Optional.of(JsonObject.EMPTY))
+        .map(object -> object.map("spec").overlaidBy(overrides))
+        .map(spec -> JsonObject.of("spec", spec));
+  }
+
+  private static Optional<JsonValue> at(JsonObject object, String path) {
+    return FieldPath.parse(path).in(object);
   }
 }

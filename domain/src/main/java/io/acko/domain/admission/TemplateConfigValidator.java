@@ -38,7 +38,7 @@ final class TemplateConfigValidator {
   }
 
   private static JsonObject cluster(JsonObject config) {
-    JsonObject engine = JsonObject.build().put("type", "memory").build();
+    JsonObject engine = JsonObject.of("type", "memory");
     JsonObject namespace =
         JsonObject.build().put("name", "any").put("storage-engine", engine).build();
     return config
@@ -48,8 +48,8 @@ final class TemplateConfigValidator {
 
   /** Excludes findings about the fields that were added for validation. */
   private static boolean isSetByTemplate(String path, JsonObject config) {
-    JsonObject spec = JsonObject.build().put("aerospikeConfig", config).build();
-    JsonObject object = JsonObject.build().put("spec", spec).build();
+    JsonObject spec = JsonObject.of("aerospikeConfig", config);
+    JsonObject object = JsonObject.of("spec", spec);
     return FieldPath.parse(templatePath(path)).in(object).isPresent();
   }
 

@@ -17,18 +17,12 @@ public sealed interface Reading<T> {
   record Unknown<T>(String reason) implements Reading<T> {}
 
   default Optional<T> known() {
-    return switch (this) {
-      case Known<T>(T value) -> Optional.of(value);
-      case Unknown<T> _ -> Optional.empty();
-    };
+    return this instanceof Known<T>(T value) ? Optional.of(value) : Optional.empty();
   }
 
   /** Returns the reason if the value is unknown. */
   default Optional<String> unknownReason() {
-    return switch (this) {
-      case Known<T> _ -> Optional.empty();
-      case Unknown<T>(String why) -> Optional.of(why);
-    };
+    return this instanceof Unknown<T>(String why) ? Optional.of(why) : Optional.empty();
   }
 
   /** Returns whether the value is known and equals the expected one. */
@@ -51,9 +45,11 @@ public sealed interface Reading<T> {
 
   /** Prefixes the reason of an unknown value with the given subject. */
   default Reading<T> withSubject(String subject) {
-    return switch (this) {
-      case Known<T> known -> known;
-      case Unknown<T>(String why) -> new Unknown<>(subject + " " + why);
-    };
+    return this instanceof Unknown<T>(String why) ? new Unknown<>(subject + " " + why) : this;
+  }
+
+  /** Returns the value, or the reason if it is absent. */
+  static <T> Reading<T> of(Optional<T> value, String whyAbsent) {
+    return value.isPresent() ? new Known<>(value.get()) : new Unknown<>(whyAbsent);
   }
 }

@@ -19,6 +19,10 @@ public record ValidationFinding(
     return findings.stream().filter(finding -> finding.severity.isError()).toList();
   }
 
+  public boolean isError() {
+    return severity.isError();
+  }
+
   /** Formats path, message, fix and rule id as one line. */
   public String text() {
     return path + ": " + message + "; " + fix + " [" + rule + "]";

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable JSON object, sorted by key. */
@@ -76,9 +77,14 @@ public final class JsonObject implements JsonValue {
     return get(name).flatMap(JsonValue::asInteger);
   }
 
+  /** Returns whether a value is a scalar with this text. */
+  public boolean has(String name, String text) {
+    return text(name).filter(text::equals).isPresent();
+  }
+
   /** Returns whether a value is {@code true}; false if it is absent. */
   public boolean isTrue(String name) {
-    return text(name).filter("true"::equals).isPresent();
+    return has(name, "true");
   }
 
   /** Returns the choice whose text equals the value. */
@@ -99,6 +105,11 @@ public final class JsonObject implements JsonValue {
   /** Returns a nested array, or the empty array. */
   public JsonArray list(String name) {
     return own.get(name) instanceof JsonArray list ? list : JsonArray.EMPTY;
+  }
+
+  /** Returns the objects in the array at a path of keys; none if there is no array. */
+  public Stream<JsonObject> objects(String... path) {
+    return at(path).orElse(JsonArray.EMPTY).asList().maps().stream();
   }
 
   /** Returns the scalar entries as a string map. */

@@ -133,8 +133,7 @@ public final class PreflightPodManifest {
     for (var file : files.entries().entrySet()) {
       annotations = annotations.with(ObjectNames.PREFLIGHT_FILE + file.getKey(), file.getValue());
     }
-    List<JsonObject> containers =
-        real.list("containers").maps().stream().map(this::container).toList();
+    List<JsonObject> containers = real.objects("containers").map(this::container).toList();
     JsonObject spec =
         without(real, OMITTED_POD_FIELDS)
             .overlaidBy(
@@ -168,7 +167,7 @@ public final class PreflightPodManifest {
           container.with(
               "env",
               JsonArray.of(
-                  real.list("env").maps().stream()
+                  real.objects("env")
                       .filter(one -> !name(one).equals(PairedNodeIds.VARIABLE))
                       .toList()));
     }
@@ -177,7 +176,7 @@ public final class PreflightPodManifest {
           container.with(
               "volumeMounts",
               JsonArray.of(
-                  real.list("volumeMounts").maps().stream()
+                  real.objects("volumeMounts")
                       .filter(mount -> !name(mount).equals(ObjectNames.ADVERTISED_VOLUME))
                       .toList()));
     }

@@ -99,7 +99,8 @@ public final class StatefulSetManifest {
   }
 
   private static Optional<JsonObject> claimTemplate(ObservedObject set, String volume) {
-    return set.body().map("spec").list("volumeClaimTemplates").maps().stream()
+    return set.body()
+        .objects("spec", "volumeClaimTemplates")
         .filter(template -> template.text("metadata", "name").equals(Optional.of(volume)))
         .findFirst();
   }

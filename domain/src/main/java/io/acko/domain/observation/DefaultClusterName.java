@@ -41,7 +41,7 @@ public final class DefaultClusterName {
   /** Returns the default of an observed cluster. */
   public static String of(ObservedCluster observed) {
     ClusterKey key = observed.resource().key();
-    ClusterStatus status = observed.resource().status();
+    ClusterStatus status = observed.status();
     List<String> reported =
         status.pods().values().stream().flatMap(pod -> pod.clusterName().stream()).toList();
     // PVCs count last, because they may be left over from a former cluster.
@@ -78,8 +78,8 @@ public final class DefaultClusterName {
     ClusterSpec spec = resource.spec();
     boolean used =
         resource.defaults().clusterName().equals(unique)
-            && spec.racks().stream()
-                .flatMap(rack -> ServerConfig.of(spec, rack).document().stream())
+            && ServerConfig.ofRacks(spec)
+                .flatMap(config -> config.document().stream())
                 .flatMap(config -> config.map("service").nonEmptyText("cluster-name").stream())
                 .allMatch(unique::equals);
     return used ? JsonObject.of(ANNOTATION, "true") : JsonObject.EMPTY;

@@ -43,41 +43,32 @@ public record KubernetesNodeAddresses(
         node.text("metadata", "name").orElse(""),
         node.text("status", "nodeInfo", "bootID").filter(id -> !id.isEmpty()),
         Ipv4.preferred(
-            node.map("status").list("addresses").maps().stream()
-                .filter(one -> one.text("type").equals(Optional.of("ExternalIP")))
+            node.objects("status", "addresses")
+                .filter(one -> one.has("type", "ExternalIP"))
                 .flatMap(one -> one.text("address").stream())
                 .toList()),
         configured,
         node.text("metadata", "labels", Rack.ZONE_LABEL).orElse(""),
-        node.map("spec").list("taints").maps().stream()
+        node.objects("spec", "taints")
             .anyMatch(
                 taint -> taint.text("key").orElse("").startsWith("node-role.kubernetes.io/")));
   }
 
   /** Returns the address in the node annotation for an access type. */
   public Reading<String> configured(AccessAddressType accessType) {
-    return Optional.ofNullable(configured.get(accessType.nodeAnnotation()))
-        .<Reading<String>>map(Reading.Known::new)
-        .orElseGet(
-            () ->
-                new Reading.Unknown<>(
-                    "Kubernetes node "
-                        + host
-                        + " has no annotation "
-                        + accessType.nodeAnnotation()));
+    String annotation = accessType.nodeAnnotation();
+    return Reading.of(
+        Optional.ofNullable(configured.get(annotation)),
+        "Kubernetes node " + host + " has no annotation " + annotation);
   }
 
   /** Returns the ExternalIP, or the annotated address if there is none. */
   public Reading<String> external(AccessAddressType accessType) {
-    return external
-        .<Reading<String>>map(Reading.Known::new)
-        .or(() -> configured(accessType).known().map(Reading.Known::new))
-        .orElseGet(
-            () ->
-                new Reading.Unknown<>(
-                    "Kubernetes node "
-                        + host
-                        + " has no ExternalIP and no annotation "
-                        + accessType.nodeAnnotation()));
+    return Reading.of(
+        external.or(configured(accessType)::known),
+        "Kubernetes node "
+            + host
+            + " has no ExternalIP and no annotation "
+            + accessType.nodeAnnotation());
   }
 }

@@ -31,8 +31,8 @@ public record KubernetesNodeHealth(
   /** Reads a Node object. One that has never reported is not ready. */
   public static KubernetesNodeHealth read(JsonObject node) {
     JsonObject ready =
-        node.map("status").list("conditions").maps().stream()
-            .filter(one -> one.text("type").equals(Optional.of("Ready")))
+        node.objects("status", "conditions")
+            .filter(one -> one.has("type", "Ready"))
             .findFirst()
             .orElse(JsonObject.EMPTY);
     String status = ready.text("status").orElse("");
@@ -42,8 +42,7 @@ public record KubernetesNodeHealth(
             ? State.READY
             : status.equals("Unknown") ? State.UNREACHABLE : State.NOT_READY,
         ready.text("lastTransitionTime").flatMap(Timestamps::parse),
-        node.map("spec").list("taints").maps().stream()
-            .anyMatch(taint -> taint.text("key").equals(Optional.of(OUT_OF_SERVICE))));
+        node.objects("spec", "taints").anyMatch(taint -> taint.has("key", OUT_OF_SERVICE)));
   }
 
   /** Returns the health of a node whose Node object does not exist. */

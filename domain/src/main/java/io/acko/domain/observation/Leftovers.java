@@ -20,12 +20,12 @@ public final class Leftovers {
     if (object.at("metadata", "deletionTimestamp").isPresent()) {
       return Optional.of("an earlier " + ref + " is still being deleted" + finalizers(object));
     }
-    return object.map("metadata").list("ownerReferences").maps().stream()
-        .filter(owner -> owner.text("controller").equals(Optional.of("true")))
-        .filter(
-            owner -> owner.text("kind").equals(Optional.of(ObjectKind.AEROSPIKE_CLUSTER.kind())))
-        .filter(owner -> owner.text("name").equals(Optional.of(cluster.key().name())))
-        .filter(owner -> !owner.text("uid").equals(Optional.of(cluster.uid().text())))
+    return object
+        .objects("metadata", "ownerReferences")
+        .filter(owner -> owner.has("controller", "true"))
+        .filter(owner -> owner.has("kind", ObjectKind.AEROSPIKE_CLUSTER.kind()))
+        .filter(owner -> owner.has("name", cluster.key().name()))
+        .filter(owner -> !owner.has("uid", cluster.uid().text()))
         .findFirst()
         .map(
             _ ->

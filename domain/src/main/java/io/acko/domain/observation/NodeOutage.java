@@ -22,7 +22,7 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
 
   /** Returns the outage of each affected pod. */
   public static List<NodeOutage> of(ObservedCluster observed) {
-    return observed.kubernetes().unwatched().nodeHealth().isEmpty()
+    return observed.unwatched().nodeHealth().isEmpty()
         ? List.of()
         : observed.pods().stream().flatMap(pod -> of(observed, pod).stream()).toList();
   }
@@ -36,7 +36,7 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
           .map(node -> new NodeOutage(pod, node, List.of()));
     }
     SortedMap<String, KubernetesNodeHealth> byPvc = new TreeMap<>();
-    Map<String, String> hosts = observed.kubernetes().unwatched().volumeHosts();
+    Map<String, String> hosts = observed.unwatched().volumeHosts();
     ReschedulingEstimator.volumes(observed, pod.name())
         .forEach(
             (pvc, volume) ->
@@ -64,7 +64,7 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
 
   /** Returns whether as many pods have an outage as a namespace had replicas. */
   private static boolean affectsAllReplicas(ObservedCluster observed) {
-    return observed.resource().status().operatorState().disruption().lastStable().stream()
+    return observed.storedState().disruption().lastStable().stream()
         .flatMap(stable -> stable.storage().replicas().values().stream())
         .anyMatch(replicas -> replicas <= of(observed).size());
   }
@@ -93,7 +93,7 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
   }
 
   private static Optional<KubernetesNodeHealth> unhealthy(ObservedCluster observed, String node) {
-    return Optional.ofNullable(observed.kubernetes().unwatched().nodeHealth().get(node))
+    return Optional.ofNullable(observed.unwatched().nodeHealth().get(node))
         .flatMap(Reading::known)
         .filter(health -> health.state() != KubernetesNodeHealth.State.READY);
   }

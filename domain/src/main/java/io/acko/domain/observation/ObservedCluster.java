@@ -1,9 +1,13 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.PersistedOperatorState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,32 @@ public record ObservedCluster(
             /* openShift= */ false,
             List.of()),
         AerospikeState.NOT_QUERIED);
+  }
+
+  public ClusterSpec spec() {
+    return resource.spec();
+  }
+
+  public ClusterStatus status() {
+    return resource.status();
+  }
+
+  public ObjectNames names() {
+    return resource.names();
+  }
+
+  /** Returns the operator state as the status has it, not yet updated from this observation. */
+  public PersistedOperatorState storedState() {
+    return resource.status().operatorState();
+  }
+
+  public UnwatchedResources unwatched() {
+    return kubernetes.unwatched();
+  }
+
+  /** Returns an entry of a rack's ConfigMap. */
+  public Optional<String> configMapEntry(int rack, String key) {
+    return object(names().configMap(rack)).flatMap(map -> map.body().text("data", key));
   }
 
   /** Returns the cluster's objects other than pods. */
@@ -118,25 +148,21 @@ public record ObservedCluster(
   }
 
   public ObservedCluster withPreflightPods(List<ObservedPod> pods) {
-    return new ObservedCluster(
-        resource,
-        kubernetes.withPreflight(new ObservedPreflight(pods, preflight().quotaRejection())),
-        aerospike);
+    return with(
+        kubernetes.withPreflight(new ObservedPreflight(pods, preflight().quotaRejection())));
   }
 
   /** Records that a ResourceQuota has no room for a preflight pod. */
   public ObservedCluster withPreflightQuotaRejection(String message) {
-    return new ObservedCluster(
-        resource,
-        kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), Optional.of(message))),
-        aerospike);
+    return with(
+        kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), Optional.of(message))));
   }
 
   /** Adds those of the backups, restores and schedules that name this cluster. */
   public ObservedCluster withBackups(List<BackupResource> candidates) {
     List<BackupResource> own =
         candidates.stream().filter(one -> one.cluster().equals(resource.key())).toList();
-    return new ObservedCluster(resource, kubernetes.withBackups(own), aerospike);
+    return with(kubernetes.withBackups(own));
   }
 
   public ObservedCluster withResource(ClusterResource other) {
@@ -145,29 +171,24 @@ public record ObservedCluster(
 
   /** Returns a copy with the last valid spec, or this observation if none is recorded. */
   public ObservedCluster withLastValidSpec() {
-    return resource
-        .status()
-        .lastValidSpec()
-        .map(resource::withSpec)
-        .map(this::withResource)
-        .orElse(this);
+    return status().lastValidSpec().map(resource::withSpec).map(this::withResource).orElse(this);
   }
 
   public ObservedCluster withUnserved(Set<ObjectKind> kinds) {
-    return new ObservedCluster(resource, kubernetes.withUnserved(kinds), aerospike);
+    return with(kubernetes.withUnserved(kinds));
   }
 
   public ObservedCluster withOpenShift(boolean openShift) {
-    return new ObservedCluster(resource, kubernetes.withOpenShift(openShift), aerospike);
+    return with(kubernetes.withOpenShift(openShift));
   }
 
   public ObservedCluster withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
-    return new ObservedCluster(resource, kubernetes.withHosts(addresses), aerospike);
+    return with(kubernetes.withHosts(addresses));
   }
 
   /** Adds the unwatched resources. Those that were found also become part of {@link #objects}. */
   public ObservedCluster withUnwatched(UnwatchedResources read) {
-    return new ObservedCluster(resource, kubernetes.withUnwatched(read), aerospike);
+    return with(kubernetes.withUnwatched(read));
   }
 
   /** Adds the info responses, which also show which unready servers are joining. */
@@ -204,5 +225,9 @@ public record ObservedCluster(
   public ObservedCluster withFirstKeyReading(Optional<FirstKeyReading> reading) {
     return new ObservedCluster(
         resource, kubernetes, new AerospikeState(aerospike.nodes(), aerospike.settings(), reading));
+  }
+
+  private ObservedCluster with(KubernetesState other) {
+    return new ObservedCluster(resource, other, aerospike);
   }
 }

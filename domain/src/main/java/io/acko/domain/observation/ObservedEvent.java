@@ -22,7 +22,7 @@ public record ObservedEvent(
   /** Reads an Event of the core API group. */
   public static ObservedEvent of(JsonObject event) {
     return new ObservedEvent(
-        event.text("type").equals(Optional.of("Warning")),
+        event.has("type", "Warning"),
         event.text("reason").orElse(""),
         VARYING
             .matcher(event.text("message").orElse(""))

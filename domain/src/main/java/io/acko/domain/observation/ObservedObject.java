@@ -26,6 +26,14 @@ public record ObservedObject(
     return body.text("metadata", "creationTimestamp").map(Instant::parse);
   }
 
+  public Optional<String> annotation(String name) {
+    return body.text("metadata", "annotations", name);
+  }
+
+  public Optional<String> label(String name) {
+    return body.text("metadata", "labels", name);
+  }
+
   /** Returns the UID in the metadata of an object. */
   public static Uid uidOf(JsonObject object) {
     return new Uid(object.text("metadata", "uid").orElse(""));

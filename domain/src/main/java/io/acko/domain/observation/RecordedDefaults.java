@@ -17,9 +17,7 @@ public final class RecordedDefaults {
     return version(observed, ObjectKind.STATEFUL_SET)
         .or(() -> version(observed, ObjectKind.CONFIG_MAP))
         .or(() -> version(observed, ObjectKind.PERSISTENT_VOLUME_CLAIM))
-        .or(
-            () ->
-                Optional.of(0).filter(_ -> observed.resource().status().appliedSpec().isPresent()))
+        .or(() -> Optional.of(0).filter(_ -> observed.status().appliedSpec().isPresent()))
         .map(version -> new ClusterDefaults(name, version))
         .orElseGet(() -> ClusterDefaults.latest(name));
   }

@@ -22,7 +22,7 @@ public final class ReschedulingEstimator {
 
   /** Returns why the pod cannot move; empty if it may be able to. */
   public static Optional<String> blocker(ObservedCluster cluster, ObservedPod pod, Rack rack) {
-    Reading<SortedSet<String>> nodes = cluster.kubernetes().unwatched().schedulableNodes();
+    Reading<SortedSet<String>> nodes = cluster.unwatched().schedulableNodes();
     if (nodes instanceof Reading.Unknown<SortedSet<String>>(String why)) {
       return Optional.of("the Kubernetes nodes could not be listed: " + why);
     }
@@ -35,7 +35,6 @@ public final class ReschedulingEstimator {
     for (Map.Entry<String, String> volume : volumes(cluster, pod.name()).entrySet()) {
       Reading<SortedSet<String>> reach =
           cluster
-              .kubernetes()
               .unwatched()
               .volumeNodes()
               .getOrDefault(volume.getValue(), new Reading.Known<>(candidates));

@@ -11,47 +11,29 @@ public sealed interface TemplateResolution {
   TemplateResolution NONE = new None();
 
   /** Returns the template's values; not found if there is no reference. */
-  ReadResult<JsonObject> values();
+  default ReadResult<JsonObject> values() {
+    return switch (this) {
+      case None _ -> new ReadResult.NotFound<>();
+      case Applied(TemplateSnapshot snapshot) -> new ReadResult.Found<>(snapshot.spec());
+      case Unavailable(_, String why) -> new ReadResult.Unknown<>(why);
+    };
+  }
 
   /** Returns the snapshot to store in the status, given the current one. */
-  Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before);
+  default Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
+    return switch (this) {
+      case None _ -> Optional.empty();
+      case Applied(TemplateSnapshot snapshot) -> Optional.of(snapshot);
+      case Unavailable _ -> before;
+    };
+  }
 
   /** The spec has no template reference. */
-  record None() implements TemplateResolution {
-    @Override
-    public ReadResult<JsonObject> values() {
-      return new ReadResult.NotFound<>();
-    }
-
-    @Override
-    public Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
-      return Optional.empty();
-    }
-  }
+  record None() implements TemplateResolution {}
 
   /** A snapshot is in use. It is already in the status, or this reconcile stores it. */
-  record Applied(TemplateSnapshot snapshot) implements TemplateResolution {
-    @Override
-    public ReadResult<JsonObject> values() {
-      return new ReadResult.Found<>(snapshot.spec());
-    }
-
-    @Override
-    public Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
-      return Optional.of(snapshot);
-    }
-  }
+  record Applied(TemplateSnapshot snapshot) implements TemplateResolution {}
 
   /** The referenced template cannot be read, so nothing may be applied. */
-  record Unavailable(String name, String why) implements TemplateResolution {
-    @Override
-    public ReadResult<JsonObject> values() {
-      return new ReadResult.Unknown<>(why);
-    }
-
-    @Override
-    public Optional<TemplateSnapshot> snapshotToStore(Optional<TemplateSnapshot> before) {
-      return before;
-    }
-  }
+  record Unavailable(String name, String why) implements TemplateResolution {}
 }

@@ -73,8 +73,8 @@ public record UnwatchedResourceQuery(
         pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
     ClusterSpec spec = resource.spec();
     boolean nodeAddresses =
-        spec.racks().stream()
-            .flatMap(rack -> ServerConfig.of(spec, rack).injectedAddresses(spec).stream())
+        ServerConfig.ofRacks(spec)
+            .flatMap(config -> config.injectedAddresses(spec).stream())
             .anyMatch(AccessAddressSource::isReadFromNode);
     return new UnwatchedResourceQuery(
         forPrometheus(resource),

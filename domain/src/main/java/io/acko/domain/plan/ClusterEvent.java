@@ -14,4 +14,12 @@ public record ClusterEvent(Severity severity, String reason, String message, Str
     NORMAL,
     WARNING
   }
+
+  public static ClusterEvent normal(String reason, String message, String dedupKey) {
+    return new ClusterEvent(Severity.NORMAL, reason, message, dedupKey);
+  }
+
+  public static ClusterEvent warning(String reason, String message, String dedupKey) {
+    return new ClusterEvent(Severity.WARNING, reason, message, dedupKey);
+  }
 }

@@ -51,7 +51,7 @@ public record ReconcileDecision(
    * API server or a delayed answer of a node can suggest that wrongly.
    */
   public boolean abandonsRefill() {
-    return !isAbandoned(observed.resource().status().operatorState()) && isAbandoned(stateAlways);
+    return !isAbandoned(observed.storedState()) && isAbandoned(stateAlways);
   }
 
   private static boolean isAbandoned(PersistedOperatorState state) {
@@ -64,8 +64,7 @@ public record ReconcileDecision(
 
   /** The report stays for a day, and a stale cache shows pods that were replaced long ago. */
   private boolean reportsNewDataLoss() {
-    Optional<PossibleDataLoss> stored =
-        observed.resource().status().operatorState().possibleDataLoss();
+    Optional<PossibleDataLoss> stored = observed.storedState().possibleDataLoss();
     return stateAlways
         .possibleDataLoss()
         .filter(
@@ -78,7 +77,7 @@ public record ReconcileDecision(
    * records.
    */
   private boolean cancelsRefill() {
-    return observed.resource().status().operatorState().journal().active().stream()
+    return observed.storedState().journal().active().stream()
         .filter(restart -> restart.refill().isPresent())
         .map(restart -> restart.withStage(Disruption.Stage.CANCELLED))
         .anyMatch(stateAlways.journal().cancelled()::contains);

@@ -32,7 +32,7 @@ public final class StatefulSetMutations {
     }
     String generation =
         stored.uid().text() + "/" + stored.body().text("metadata", "generation").orElse("");
-    return annotations(stored.body()).text(MARKER).equals(Optional.of(generation))
+    return annotations(stored.body()).has(MARKER, generation)
             && ManifestMatcher.matches(stored.body(), requiredFields(desired.body()))
         ? Optional.empty()
         : Optional.of(
@@ -42,8 +42,7 @@ public final class StatefulSetMutations {
 
   /** Returns the template fields that differ although this manifest was the last one applied. */
   public static List<String> changedFields(Manifest desired, ObservedObject stored) {
-    boolean wasApplied =
-        annotations(stored.body()).text(Manifest.DIGEST).equals(Optional.of(desired.digest()));
+    boolean wasApplied = annotations(stored.body()).has(Manifest.DIGEST, desired.digest());
     if (desired.ref().kind() != ObjectKind.STATEFUL_SET || !wasApplied) {
       return List.of();
     }

@@ -5,6 +5,8 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,5 +60,15 @@ public sealed interface PolicyResult {
 
   static PolicyResult reject(List<ValidationFinding> violations) {
     return new Fail(new Failure.InvalidSpec(violations));
+  }
+
+  /** Returns a wait that a watch event ends. */
+  static PolicyResult waitFor(Reason reason, String message) {
+    return new Wait(new WaitReason(reason, message, Optional.empty()));
+  }
+
+  /** Returns a wait that is checked again after a delay. */
+  static PolicyResult waitFor(Reason reason, String message, Duration recheck) {
+    return new Wait(new WaitReason(reason, message, Optional.of(recheck)));
   }
 }

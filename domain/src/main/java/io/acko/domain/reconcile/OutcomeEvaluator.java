@@ -7,7 +7,6 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
-import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
@@ -169,8 +168,7 @@ final class OutcomeEvaluator {
     return StepOutcomes.lacksInfoResponse(decision, outcomes)
         ? decision
             .stateAlways()
-            .withDynamicConfig(
-                decision.observed().resource().status().operatorState().dynamicConfig())
+            .withDynamicConfig(decision.observed().storedState().dynamicConfig())
         : decision.stateAlways();
   }
 
@@ -190,7 +188,6 @@ final class OutcomeEvaluator {
     Optional<Problem> reported =
         decision
             .observed()
-            .resource()
             .status()
             .problem(Reason.PROTECTION_DEGRADED)
             .filter(
@@ -333,14 +330,10 @@ final class OutcomeEvaluator {
   /** Returns whether a retry found the pod failure for which the breaker was already open. */
   private static boolean isReported(
       CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
-    CircuitBreakerState before =
-        stored.state() instanceof BreakerHalfOpenState(BreakerOpenState opened)
-            ? opened
-            : stored.state();
+
     return event instanceof CircuitBreakerEvent.Opened again
-        && before instanceof BreakerOpenState open
-        && open.reason().concernsPod()
-        && open.reason() == again.reason()
+        && again.reason().concernsPod()
+        && stored.opening().filter(open -> open.reason() == again.reason()).isPresent()
         && stored.input().equals(next.input());
   }
 }

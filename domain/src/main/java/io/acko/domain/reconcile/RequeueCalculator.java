@@ -129,8 +129,7 @@ final class RequeueCalculator {
    */
   private static Requeue nextDisruptionPhase(
       ReconcileDecision decision, List<StepOutcome> outcomes, ClusterStatus status, Instant now) {
-    Optional<Disruption> stored =
-        decision.observed().resource().status().operatorState().journal().current();
+    Optional<Disruption> stored = decision.observed().storedState().journal().current();
     boolean closedPdb =
         decision.plan().attempts(outcomes).stream()
             .anyMatch(
@@ -159,11 +158,11 @@ final class RequeueCalculator {
   }
 
   private static Requeue recheck(List<WaitReason> waits, Instant now) {
-    Requeue earliest = Requeue.ON_CHANGE;
-    for (WaitReason one : waits) {
-      earliest = earliest.or(new Requeue(one.recheck().map(now::plus)));
-    }
-    return earliest;
+    return new Requeue(
+        waits.stream()
+            .flatMap(one -> one.recheck().stream())
+            .map(now::plus)
+            .min(Instant::compareTo));
   }
 
   private static Requeue deferredSteps(List<StepOutcome> outcomes, Instant now) {
@@ -186,7 +185,7 @@ final class RequeueCalculator {
             || !NodeOutage.of(decision.observed()).isEmpty()
         ? Requeue.at(
             now.plus(
-                migrationTimeLeft(decision.observed().resource().status(), status)
+                migrationTimeLeft(decision.observed().status(), status)
                     .map(left -> migrationPollInterval(left, delays))
                     .orElseGet(() -> pollInterval(status, now, delays))))
         : Requeue.ON_CHANGE;

@@ -77,7 +77,7 @@ public record ClusterSpec(
         spec.isTrue("disablePDB"),
         spec.get("maxUnavailable"),
         new TreeSet<>(spec.list("k8sNodeBlockList").texts()),
-        spec.list("operations").maps().stream().findFirst().flatMap(OnDemandOperation::read),
+        spec.objects("operations").findFirst().flatMap(OnDemandOperation::read),
         readWindows(spec.list("maintenanceWindows")),
         spec.isTrue("paused"),
         LifecycleSettings.in(spec),

@@ -14,6 +14,16 @@ import java.util.function.Predicate;
  * Defaults are applied last, so they override none of them.
  */
 public final class EffectiveSpec {
+  private static final List<String> REPLACED_FIELDS =
+      List.of(
+          "image",
+          "size",
+          "storage",
+          "resources",
+          "rackConfig",
+          "monitoring",
+          "aerospikeNetworkPolicy");
+
   private EffectiveSpec() {}
 
   /**
@@ -22,7 +32,7 @@ public final class EffectiveSpec {
    * @param template the spec of the template; empty if there is none
    */
   public static JsonObject of(JsonObject spec, JsonObject template, ObjectNames names) {
-    JsonObject base = TemplateOverridesMerge.apply(template, spec.map("overrides"));
+    JsonObject base = withOverrides(template, spec.map("overrides"));
     if (base.isEmpty()) {
       return spec;
     }
@@ -40,7 +50,7 @@ public final class EffectiveSpec {
     return spec.get("monitoring").filter(own -> !own.isEmpty()).isPresent()
             || !(base.get("monitoring").orElse(null) instanceof JsonObject monitoring)
         ? spec
-        : spec.with("monitoring", MonitoringDefaults.applyDefaults(monitoring));
+        : spec.with("monitoring", withMonitoringDefaults(monitoring));
   }
 
   private static JsonObject withStorage(JsonObject spec, JsonObject base) {
@@ -72,8 +82,8 @@ public final class EffectiveSpec {
             .build();
     return JsonObject.build()
         .put("name", "data")
-        .put("source", JsonObject.build().put("persistentVolume", claim).build())
-        .put("aerospike", JsonObject.build().put("path", "/opt/aerospike/data").build())
+        .put("source", JsonObject.of("persistentVolume", claim))
+        .put("aerospike", JsonObject.of("path", "/opt/aerospike/data"))
         .build();
   }
 
@@ -85,8 +95,56 @@ public final class EffectiveSpec {
   }
 
   /** Returns whether a value counts as unset: absent, zero or the empty string. */
-  static boolean isUnset(JsonValue value) {
+  public static boolean isUnset(JsonValue value) {
     return value.isEmpty()
         || value.asText().filter(text -> text.isEmpty() || text.equals("0")).isPresent();
+  }
+
+  /**
+   * Applies a cluster's overrides to its template, merging each field to the same depth as ACKO.
+   */
+  private static JsonObject withOverrides(JsonObject template, JsonObject overrides) {
+    JsonObject all = template;
+    for (String field : REPLACED_FIELDS) {
+      Optional<JsonValue> over = overrides.get(field).filter(value -> !value.isEmpty());
+      all = over.isPresent() ? all.with(field, over.get()) : all;
+    }
+    if (overrides.get("aerospikeConfig").orElse(null) instanceof JsonObject config) {
+      all = all.with("aerospikeConfig", all.map("aerospikeConfig").overlaidBy(config));
+    }
+    if (overrides.get("scheduling").orElse(null) instanceof JsonObject scheduling) {
+      JsonObject merged = all.map("scheduling");
+      for (var field : scheduling.entries().entrySet()) {
+        merged = merged.with(field.getKey(), field.getValue());
+      }
+      all = all.with("scheduling", merged);
+    }
+    return all;
+  }
+
+  /**
+   * Applies ACKO's defaults to {@code spec.monitoring}.
+   *
+   * <p>Returns the section with its defaults; unchanged if monitoring is disabled.
+   */
+  private static JsonObject withMonitoringDefaults(JsonObject monitoring) {
+    if (!monitoring.isTrue("enabled")) {
+      return monitoring;
+    }
+    JsonObject completed =
+        withDefault(monitoring, "exporterImage", JsonValue.of(MonitoringSettings.IMAGE));
+    completed = withDefault(completed, "port", JsonValue.of(MonitoringSettings.PORT));
+    JsonObject scraping = completed.map("serviceMonitor");
+    return scraping.isTrue("enabled")
+        ? completed.with(
+            "serviceMonitor",
+            withDefault(scraping, "interval", JsonValue.of(MonitoringSettings.INTERVAL)))
+        : completed;
+  }
+
+  private static JsonObject withDefault(JsonObject map, String field, JsonValue defaultValue) {
+    return map.get(field).filter(value -> !isUnset(value)).isPresent()
+        ? map
+        : map.with(field, defaultValue);
   }
 }

@@ -35,8 +35,8 @@ public record LifecycleSettings(
         lifecycle.isTrue("deletionProtection"),
         lifecycle.isTrue("canary"),
         lifecycle.isTrue("hibernated"),
-        !lifecycle.text("preflight").equals(Optional.of("false")),
-        lifecycle.text("onPlannedRestart").equals(Optional.of("Refill")),
+        !lifecycle.has("preflight", "false"),
+        lifecycle.has("onPlannedRestart", "Refill"),
         lifecycle.nonEmptyText("allowDowngradeTo"),
         lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration),
         lifecycle.list("cacheNamespaces").texts());

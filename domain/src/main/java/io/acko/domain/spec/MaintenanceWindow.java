@@ -8,12 +8,11 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A weekly period, in UTC, during which ready pods may be disrupted.
@@ -55,13 +54,9 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
   }
 
   private static Optional<DayOfWeek> day(String text) {
-    List<DayOfWeek> found = new ArrayList<>();
-    for (DayOfWeek day : DayOfWeek.values()) {
-      if (text.length() >= 3 && day.name().startsWith(text.toUpperCase(Locale.ROOT))) {
-        found.add(day);
-      }
-    }
-    return found.stream().findFirst();
+    return Stream.of(DayOfWeek.values())
+        .filter(day -> text.length() >= 3 && day.name().startsWith(text.toUpperCase(Locale.ROOT)))
+        .findFirst();
   }
 
   /** Returns whether the window is open at this time. */

@@ -2,6 +2,7 @@ package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -149,10 +150,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public boolean isAdoptable(ObjectKind kind, JsonObject object) {
     JsonObject metadata = object.map("metadata");
     JsonObject labels = metadata.map("labels");
-    return metadata.list("ownerReferences").maps().stream()
-            .noneMatch(one -> one.isTrue("controller"))
+    return metadata.objects("ownerReferences").noneMatch(one -> one.isTrue("controller"))
         && metadata.text("deletionTimestamp").isEmpty()
-        && labels.text(MANAGED_BY_LABEL).equals(Optional.of(MANAGER))
+        && labels.has(MANAGED_BY_LABEL, MANAGER)
         && labels.texts().entrySet().containsAll(selector().entrySet())
         && isOwnName(new ObjectRef(kind, metadata.text("name").orElse("")));
   }
@@ -258,6 +258,17 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
 
   public String pod(int rack, int ordinal) {
     return statefulSet(rack).name() + "-" + ordinal;
+  }
+
+  /** Returns the names of the pods that a spec asks for, in rack order. */
+  public List<String> pods(ClusterSpec spec) {
+    List<String> pods = new ArrayList<>();
+    for (int i = 0; i < spec.racks().size(); i++) {
+      for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
+        pods.add(pod(spec.racks().get(i).id(), ordinal));
+      }
+    }
+    return pods;
   }
 
   /** Returns the DNS name of a pod. */

@@ -22,11 +22,11 @@ public record RackConfig(
   }
 
   static RackConfig read(JsonObject config) {
-    List<Rack> racks = config.list("racks").maps().stream().map(Rack::read).toList();
+    List<Rack> racks = config.objects("racks").map(Rack::read).toList();
     return new RackConfig(
         racks.isEmpty() ? List.of(Rack.IMPLICIT) : racks,
         IntOrPercent.read(config.get("maxIgnorablePods")).orElse(IntOrPercent.NONE),
         IntOrPercent.read(config.get("rollingUpdateBatchSize")),
-        config.text("replicaPlacement").equals(Optional.of("AcrossRacks")));
+        config.has("replicaPlacement", "AcrossRacks"));
   }
 }

@@ -31,9 +31,7 @@ public record Storage(
 
   static Storage read(JsonObject storage) {
     return new Storage(
-        storage.list("volumes").maps().stream()
-            .map(volume -> Volume.read(volume, storage))
-            .toList(),
+        storage.objects("volumes").map(volume -> Volume.read(volume, storage)).toList(),
         storage.integer("cleanupThreads").filter(threads -> threads > 0).orElse(1),
         storage.isTrue("deleteLocalStorageOnRestart")
             ? storage.list("localStorageClasses").texts()

@@ -41,8 +41,7 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
         JsonObject.build()
             .put("topologyKey", "kubernetes.io/hostname")
             .put(
-                "labelSelector",
-                JsonObject.build().put("matchLabels", JsonObject.ofTexts(names.selector())).build())
+                "labelSelector", JsonObject.of("matchLabels", JsonObject.ofTexts(names.selector())))
             .build();
     JsonObject weighted =
         JsonObject.build().put("weight", 100).put("podAffinityTerm", term).build();
@@ -59,7 +58,7 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
   }
 
   private static JsonValue list(String kind, JsonObject term) {
-    return JsonObject.build().put(kind, JsonArray.of(term)).build();
+    return JsonObject.of(kind, JsonArray.of(term));
   }
 
   private static JsonObject orElse(JsonObject map, String field, Optional<JsonValue> other) {

@@ -40,8 +40,8 @@ public record Volume(
         volume.text("name").orElse(""),
         source,
         volume.optionalMap("aerospike").map(VolumeMount::read),
-        volume.list("sidecars").maps().stream().map(VolumeMount::read).toList(),
-        volume.list("initContainers").maps().stream().map(VolumeMount::read).toList(),
+        volume.objects("sidecars").map(VolumeMount::read).toList(),
+        volume.objects("initContainers").map(VolumeMount::read).toList(),
         (volume.text("cascadeDelete").isPresent() ? volume : policy(source, storage))
             .isTrue("cascadeDelete"),
         method(volume, "initMethod", source, storage),

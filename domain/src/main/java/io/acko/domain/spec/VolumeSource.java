@@ -4,6 +4,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The source of a volume. */
 public sealed interface VolumeSource {
@@ -48,12 +49,9 @@ public sealed interface VolumeSource {
   }
 
   private static Optional<VolumeSource> firstOf(JsonObject source, String... fields) {
-    for (String field : fields) {
-      Optional<JsonValue> body = source.get(field);
-      if (body.isPresent()) {
-        return Optional.of(new PassedThrough(field, body.get()));
-      }
-    }
-    return Optional.empty();
+    return Stream.of(fields)
+        .<VolumeSource>flatMap(
+            field -> source.get(field).map(body -> new PassedThrough(field, body)).stream())
+        .findFirst();
   }
 }

@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import static io.acko.domain.admission.rules.FieldCheck.ifField;
 
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import java.time.Duration;
@@ -19,7 +18,7 @@ final class CircuitBreakerRules {
               BREAKER + "*",
               "'{}' is not a positive duration",
               "use a value such as 45s, 5m or 1h30m",
-              ifField(field -> field.isPresent() && time(field).isEmpty())
+              FieldCheck.ifNotDuration()
                   .in(
                       input -> Stream.of(breaker(input)),
                       "initialBackoff",

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Warns of settings under which acknowledged writes are not as safe as they seem. */
+/** Checks the settings that decide how safe acknowledged writes are, also when a pod is lost. */
 final class DurabilityRules {
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
 
@@ -23,7 +23,13 @@ final class DurabilityRules {
               "spec.lifecycle.cacheNamespaces[*]",
               "'{}' is not a namespace of this cluster",
               "use a name from " + NAMESPACES,
-              DurabilityRules::unknownCaches));
+              DurabilityRules::unknownCaches),
+          ValidationRule.error(
+              "replace-lost-pods-malformed",
+              "spec.lifecycle.replaceLostPodsAfter",
+              "'{}' is not a positive duration",
+              "use a value such as 5m or 1h30m, or remove the field",
+              FieldCheck.ifNotDuration()));
 
   private DurabilityRules() {}
 

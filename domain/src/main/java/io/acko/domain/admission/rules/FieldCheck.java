@@ -1,6 +1,7 @@
 package io.acko.domain.admission.rules;
 
 import io.acko.domain.json.ApiEnum;
+import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.Collection;
 import java.util.function.BiPredicate;
@@ -75,6 +76,13 @@ public record FieldCheck(
   /** Reports a field that is set to anything but an integer of at least {@code min}. */
   public static FieldCheck ifNotAtLeast(int min) {
     return ifField(field -> field.isPresent() && !field.isInRange(min, Integer.MAX_VALUE));
+  }
+
+  /** Reports a field that is set to anything but a positive duration. */
+  static FieldCheck ifNotDuration() {
+    return ifField(
+        field ->
+            field.isPresent() && field.text().flatMap(CircuitBreakerOverrides::duration).isEmpty());
   }
 
   /**

@@ -4,9 +4,7 @@ import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 
 import io.acko.domain.spec.OperationKind;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Validates the on-demand operations in {@code spec.operations}. */
@@ -56,13 +54,7 @@ final class OperationRules {
     if (input.size().filter(size -> size <= 8).isEmpty()) {
       return Stream.empty();
     }
-    Set<String> pods = new HashSet<>();
-    for (int i = 0; i < input.cluster().racks().size(); i++) {
-      int rack = input.cluster().racks().get(i).id();
-      for (int ordinal = 0; ordinal < input.cluster().rackSizes().get(i); ordinal++) {
-        pods.add(input.names().pod(rack, ordinal));
-      }
-    }
+    List<String> pods = input.names().pods(input.cluster());
     String example = input.names().pod(input.cluster().racks().getFirst().id(), 0);
     return input
         .spec()

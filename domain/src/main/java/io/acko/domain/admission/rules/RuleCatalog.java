@@ -37,7 +37,6 @@ public final class RuleCatalog {
               HibernationRules.ALL,
               RefillRules.ALL,
               DurabilityRules.ALL,
-              LostPodRules.ALL,
               CircuitBreakerRules.ALL,
               TemplateReferenceRules.ALL,
               TemplateRules.ALL,

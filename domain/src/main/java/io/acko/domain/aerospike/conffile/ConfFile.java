@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The syntax tree of {@code aerospike.conf}, as {@link ConfWriter} writes it and {@link ConfParser}
+ * The syntax tree of {@code aerospike.conf}, as {@link #text} writes it and {@link ConfParser}
  * parses it.
  */
 public record ConfFile(List<ConfItem> items) {
@@ -30,9 +30,28 @@ public record ConfFile(List<ConfItem> items) {
     return new ConfFile(changed(items, List.of(path), change));
   }
 
-  /** Returns the text of the file. */
+  /** Returns the text in ACKO's format: one line per setting, indented with one tab per level. */
   public String text() {
-    return ConfWriter.of(this);
+    StringBuilder out = new StringBuilder();
+    write(items, "", out);
+    return out.toString();
+  }
+
+  private static void write(List<ConfItem> items, String indent, StringBuilder out) {
+    for (ConfItem item : items) {
+      out.append(indent).append(item.name());
+      switch (item) {
+        case ConfSetting setting ->
+            setting.values().forEach(value -> out.append(' ').append(value));
+        case ConfBlock block -> {
+          block.label().forEach(word -> out.append(' ').append(word));
+          out.append(" {\n");
+          write(block.items(), indent + "\t", out);
+          out.append(indent).append('}');
+        }
+      }
+      out.append('\n');
+    }
   }
 
   static Optional<ConfBlock> block(List<ConfItem> items, String name) {

@@ -33,7 +33,7 @@ public final class ConflictResolution {
   public static List<String> byGeneration(ClusterSpec spec, ClusterDefaults defaults) {
     return ServerConfig.ofRacks(spec)
         .flatMap(config -> config.document().stream())
-        .flatMap(config -> withDefault(config, defaults).list("namespaces").maps().stream())
+        .flatMap(config -> withDefault(config, defaults).objects("namespaces"))
         .filter(
             namespace -> namespace.nonEmptyText(SETTING).orElse("generation").equals("generation"))
         .map(namespace -> namespace.text("name").orElse(""))

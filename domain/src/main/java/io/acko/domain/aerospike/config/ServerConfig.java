@@ -69,32 +69,30 @@ public record ServerConfig(Optional<JsonObject> document) {
    * from the pod to reach the server; ACKO's pods always declare 3000 (F120).
    */
   public int number(ServerPort port) {
-    return switch (port) {
-      case SERVICE -> servicePort();
-      case FABRIC -> fabricPort();
-      case HEARTBEAT -> heartbeatPort();
-    };
+    return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());
   }
 
   /** Returns the names of the configured namespaces. */
   public List<String> namespaceNames() {
-    return document.orElse(JsonObject.EMPTY).list("namespaces").maps().stream()
+    return document
+        .orElse(JsonObject.EMPTY)
+        .objects("namespaces")
         .map(namespace -> namespace.text("name").orElse(""))
         .toList();
   }
 
   /** Returns the client port. */
   public int servicePort() {
-    return port("service", ServerPort.SERVICE);
+    return number(ServerPort.SERVICE);
   }
 
   /** Returns the port for replication and migration between Aerospike nodes. */
   public int fabricPort() {
-    return port("fabric", ServerPort.FABRIC);
+    return number(ServerPort.FABRIC);
   }
 
   public int heartbeatPort() {
-    return port("heartbeat", ServerPort.HEARTBEAT);
+    return number(ServerPort.HEARTBEAT);
   }
 
   /** Returns the configured heartbeat timing, with the server's defaults for the rest. */
@@ -110,10 +108,6 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   private Optional<Duration> millis(String section, String name) {
     return networkNumber(section, name, MAX_MILLIS_BITS).map(Duration::ofMillis);
-  }
-
-  private int port(String section, ServerPort defaultPort) {
-    return networkNumber(section, "port", Short.SIZE).orElse(defaultPort.number());
   }
 
   /** Parses as the server does: {@code 3K} is 3072, and the last of several values wins. */
@@ -198,9 +192,7 @@ public record ServerConfig(Optional<JsonObject> document) {
       // Clients may still connect to any address.
       String setting = port == ServerPort.SERVICE ? "access-address" : "address";
       if (Stream.of("address", setting)
-          .allMatch(
-              name ->
-                  section.text(name).equals(Optional.of("any")) || section.get(name).isEmpty())) {
+          .allMatch(name -> section.has(name, "any") || section.get(name).isEmpty())) {
         network = network.with(port.text(), section.with(setting, JsonValue.of("MY_POD_IP")));
       }
     }
@@ -272,12 +264,8 @@ public record ServerConfig(Optional<JsonObject> document) {
     if (spec.size() > MAX_SEEDS) {
       return List.of();
     }
-    List<String> hosts = new ArrayList<>();
-    for (int i = 0; i < spec.racks().size(); i++) {
-      for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
-        hosts.add(names.podAddress(spec.racks().get(i).id(), ordinal));
-      }
-    }
+    List<String> hosts = new ArrayList<>(names.pods(spec));
+    hosts.replaceAll(names::podAddress);
     List<String> members = existing.stream().map(names::podAddress).toList();
     members.stream().filter(host -> !hosts.contains(host)).forEach(hosts::add);
     List<String> kept =

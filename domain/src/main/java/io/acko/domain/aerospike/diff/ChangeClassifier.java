@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** Determines the impact of changing one parameter, from the parameter table. */
 record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedConfig after) {
+  private static final String NAMESPACE = "namespace";
+  private static final String SET = "namespace/set";
+  private static final String GEO = "namespace/geo2dsphere-within";
 
   /** Classifies a changed parameter; empty if the change has no effect on the server. */
   Optional<ParameterChange> of(ParameterKey key) {
@@ -57,8 +60,7 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
     if (restriction.isPresent()) {
       return change(key, ChangeImpact.RESTART, restriction.get());
     }
-    Optional<SetConfigCommand> command =
-        newValue.flatMap(value -> SetConfigFormatter.of(key, value));
+    Optional<SetConfigCommand> command = newValue.flatMap(value -> command(key, value));
     if (command.isEmpty()) {
       return change(
           key,
@@ -112,5 +114,38 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
   ParameterChange change(ParameterKey key, ChangeImpact kind, String why) {
     return new ParameterChange(
         key.description(), before.value(key), after.value(key), kind, why, List.of(), false);
+  }
+
+  /**
+   * Builds the {@code set-config} command for a parameter (8.1.2).
+   *
+   * <p>Returns the command; empty if the value or a name contains a separator of the info protocol.
+   */
+  private static Optional<SetConfigCommand> command(ParameterKey key, String value) {
+    return commandPrefix(key.section())
+        .map(prefix -> "set-config:context=" + prefix + key.name() + "=" + value)
+        .filter(text -> isOneCommand(key, value))
+        .map(SetConfigCommand::new);
+  }
+
+  private static Optional<String> commandPrefix(SectionPath sectionPath) {
+    String namespace = NAMESPACE + ";namespace=" + sectionPath.label(NAMESPACE) + ";";
+    return switch (sectionPath.context()) {
+      case "service" -> Optional.of("service;");
+      case "network/heartbeat" -> Optional.of("network;heartbeat.");
+      case "network/fabric" -> Optional.of("network;fabric.");
+      case NAMESPACE -> Optional.of(namespace);
+      case SET -> Optional.of(namespace + "set=" + sectionPath.label("set") + ";");
+      case GEO -> Optional.of(namespace + "geo2dsphere-within-");
+      default ->
+          sectionPath.context().startsWith("namespace/storage-engine-")
+              ? Optional.of(namespace)
+              : Optional.empty();
+    };
+  }
+
+  private static boolean isOneCommand(ParameterKey key, String value) {
+    String words = value + key.section().label(NAMESPACE) + key.section().label("set");
+    return !value.isEmpty() && words.chars().noneMatch(c -> ";:=\n\t ".indexOf(c) >= 0);
   }
 }

@@ -55,11 +55,7 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   /** Runs the commands against an in-process server. */
   public InfoResponses runAgainst(UnaryOperator<String> server) {
     Map<String, String> responses = new LinkedHashMap<>();
-    for (InfoCommand<?> command : commands) {
-      if (command.isSingleCommand()) {
-        responses.computeIfAbsent(command.text(), server);
-      }
-    }
+    sent().forEach(command -> responses.computeIfAbsent(command, server));
     return new InfoResponses(responses, "was not requested");
   }
 

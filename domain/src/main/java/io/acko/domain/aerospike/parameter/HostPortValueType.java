@@ -18,6 +18,6 @@ record HostPortValueType(NumberRange port) implements ValueType {
 
   @Override
   public String fix() {
-    return "use a host, a space and a port " + port.range();
+    return "use a host, a space and a port " + port.written();
   }
 }

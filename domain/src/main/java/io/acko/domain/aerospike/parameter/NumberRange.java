@@ -40,10 +40,6 @@ public record NumberRange(BigInteger min, BigInteger max, String written) {
             : "must be >= " + min + " and <= " + max + ", not " + word);
   }
 
-  String range() {
-    return written;
-  }
-
   List<String> plain(List<String> words, Function<String, Optional<BigInteger>> reading) {
     return words.stream()
         .map(word -> read(word, reading).map(BigInteger::toString).orElse(word))

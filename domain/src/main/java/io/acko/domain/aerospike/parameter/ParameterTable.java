@@ -126,13 +126,9 @@ public final class ParameterTable {
   }
 
   private Optional<ConfigSectionDefinition> plural(String context, String name) {
-    for (ConfigSectionDefinition section : sections.values()) {
-      boolean here = section.context().equals(context);
-      if (here && section.plural().filter(name::equals).isPresent()) {
-        return Optional.of(section);
-      }
-    }
-    return Optional.empty();
+    return sections.values().stream()
+        .filter(one -> one.context().equals(context) && one.plural().equals(Optional.of(name)))
+        .findFirst();
   }
 
   /** Returns whether this server version is at least {@code since}. */

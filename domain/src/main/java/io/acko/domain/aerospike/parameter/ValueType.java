@@ -81,7 +81,7 @@ public sealed interface ValueType
 
     @Override
     public String fix() {
-      return "use " + (powerOfTwo ? "a power of 2 " : "an integer ") + bounds.range();
+      return "use " + (powerOfTwo ? "a power of 2 " : "an integer ") + bounds.written();
     }
 
     @Override
@@ -104,7 +104,7 @@ public sealed interface ValueType
 
     @Override
     public String fix() {
-      return "use a number of seconds " + bounds.range() + ", or a value with a unit such as 30d";
+      return "use a number of seconds " + bounds.written() + ", or a value with a unit such as 30d";
     }
 
     @Override

@@ -25,7 +25,7 @@ record CommunityDataLimit(ConfigRuleContext context) {
     }
     BigInteger data = shares.divide(BigInteger.valueOf(2L * SHARES));
     if (shares.compareTo(DATA_LIMIT.multiply(BigInteger.valueOf(2L * SHARES))) > 0) {
-      context.findings().add(CrossFieldRules.DATA_LIMIT.finding("namespaces", data.shiftRight(30)));
+      context.report(CrossFieldRules.DATA_LIMIT, "namespaces", data.shiftRight(30));
     }
   }
 

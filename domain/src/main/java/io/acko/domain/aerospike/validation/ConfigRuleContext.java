@@ -3,7 +3,6 @@ package io.acko.domain.aerospike.validation;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The input of the cross-field configuration rules, and the list to which they add findings. */
@@ -20,8 +19,10 @@ record ConfigRuleContext(
 
   /** Returns every section {@code inner} of the top-level section {@code outer}. */
   List<ParsedConfigSection> sections(String outer, String inner) {
-    List<ParsedConfigSection> found = new ArrayList<>();
-    root.stanzas(outer).forEach(stanza -> found.addAll(stanza.stanzas(inner)));
-    return found;
+    return root.stanzas(outer).stream().flatMap(stanza -> stanza.stanzas(inner).stream()).toList();
+  }
+
+  void report(ConfigRule rule, String path, Object... words) {
+    findings.add(rule.finding(path, words));
   }
 }

@@ -34,7 +34,9 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
     List<ValidationFinding> findings = new ArrayList<>();
     JsonObject document = written.orElseGet(EffectiveConfig::minimum);
     document = withoutSecurity(document, findings);
-    document = withService(document, clusterName);
+    document =
+        defaulted(
+            document, "service", service -> or(service, "cluster-name", JsonValue.of(clusterName)));
     document = withNetwork(document, findings);
     document = new LegacyNamespaceNormalizer(table, findings).translate(document);
     return new EffectiveConfig(document, findings);
@@ -47,10 +49,9 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
   }
 
   private static JsonObject minimum() {
-    JsonObject any = JsonObject.build().put("address", "any").build();
-    return JsonObject.build()
-        .put("network", JsonObject.build().put("service", any).put("fabric", any).build())
-        .build();
+    JsonObject any = JsonObject.of("address", "any");
+    return JsonObject.of(
+        "network", JsonObject.build().put("service", any).put("fabric", any).build());
   }
 
   private static JsonObject withoutSecurity(JsonObject document, List<ValidationFinding> findings) {
@@ -59,11 +60,6 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
     }
     findings.add(ConfigNormalizationRules.SECURITY.finding("security"));
     return document.without("security");
-  }
-
-  private static JsonObject withService(JsonObject document, String clusterName) {
-    return defaulted(
-        document, "service", section -> or(section, "cluster-name", JsonValue.of(clusterName)));
   }
 
   private static JsonObject withNetwork(JsonObject document, List<ValidationFinding> findings) {

@@ -80,7 +80,7 @@ record LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> f
    */
   private JsonObject sized(String path, JsonObject engine, Optional<JsonValue> misplaced) {
     boolean needs =
-        engine.text("type").equals(Optional.of(StorageEngine.MEMORY))
+        engine.has("type", StorageEngine.MEMORY)
             && engine.get("file").isEmpty()
             && engine.get(StorageEngine.DEVICE).isEmpty()
             && engine.get(DATA_SIZE).isEmpty();

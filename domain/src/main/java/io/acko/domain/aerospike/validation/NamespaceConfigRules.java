@@ -18,7 +18,7 @@ record NamespaceConfigRules(ConfigRuleContext context) {
       replicas(namespace);
       ttl(namespace);
       if (namespace.stanza(StorageEngine.SECTION).isEmpty()) {
-        report(
+        context.report(
             CrossFieldRules.NO_STORAGE_ENGINE,
             namespace.path() + "." + StorageEngine.SECTION,
             namespace.labelText());
@@ -32,10 +32,10 @@ record NamespaceConfigRules(ConfigRuleContext context) {
     int count = context.document().list("namespaces").items().size();
     int all = Math.max(count, context.namespaces().size());
     if (all > MAX_NAMESPACES) {
-      report(CrossFieldRules.NAMESPACE_COUNT, "namespaces", all, MAX_NAMESPACES);
+      context.report(CrossFieldRules.NAMESPACE_COUNT, "namespaces", all, MAX_NAMESPACES);
     }
     if (all == 0 && context.document().get("namespaces").stream().allMatch(one -> one.isEmpty())) {
-      report(CrossFieldRules.NO_NAMESPACE, "namespaces");
+      context.report(CrossFieldRules.NO_NAMESPACE, "namespaces");
     }
   }
 
@@ -43,7 +43,7 @@ record NamespaceConfigRules(ConfigRuleContext context) {
     Set<String> seen = new HashSet<>();
     for (ParsedConfigSection namespace : context.namespaces()) {
       if (!seen.add(namespace.labelText())) {
-        report(
+        context.report(
             CrossFieldRules.NAMESPACE_REPEATED, namespace.path() + ".name", namespace.labelText());
       }
     }
@@ -52,7 +52,7 @@ record NamespaceConfigRules(ConfigRuleContext context) {
   private void replicas(ParsedConfigSection namespace) {
     Optional<BigInteger> factor = namespace.number("replication-factor");
     if (context.size() > 0 && factor.isPresent() && exceedsSize(factor.get())) {
-      report(
+      context.report(
           CrossFieldRules.REPLICATION_FACTOR,
           namespace.path() + ".replication-factor",
           factor.get(),
@@ -78,7 +78,7 @@ record NamespaceConfigRules(ConfigRuleContext context) {
 
   private void ttlWithoutExpiry(ParsedConfigSection stanza) {
     if (stanza.number("default-ttl", 0).signum() > 0) {
-      report(CrossFieldRules.TTL_WITHOUT_NSUP, stanza.path() + ".default-ttl");
+      context.report(CrossFieldRules.TTL_WITHOUT_NSUP, stanza.path() + ".default-ttl");
     }
   }
 
@@ -90,16 +90,16 @@ record NamespaceConfigRules(ConfigRuleContext context) {
     String name = namespace.labelText();
     String path = engine.path();
     if (memory && !backed && !engine.has("data-size")) {
-      report(CrossFieldRules.NO_DATA_SIZE, path + ".data-size", name);
+      context.report(CrossFieldRules.NO_DATA_SIZE, path + ".data-size", name);
     }
     if (backed && engine.has("data-size")) {
-      report(CrossFieldRules.DATA_SIZE_WITH_BACKING, path + ".data-size", name);
+      context.report(CrossFieldRules.DATA_SIZE_WITH_BACKING, path + ".data-size", name);
     }
     if (memory && !backed && engine.has("flush-size")) {
-      report(CrossFieldRules.FLUSH_SIZE_WITHOUT_BACKING, path + ".flush-size", name);
+      context.report(CrossFieldRules.FLUSH_SIZE_WITHOUT_BACKING, path + ".flush-size", name);
     }
     if (!memory && !backed) {
-      report(CrossFieldRules.NO_BACKING, path, name);
+      context.report(CrossFieldRules.NO_BACKING, path, name);
     }
     fileSize(name, engine, files);
     usedOnce(engine, used);
@@ -107,10 +107,10 @@ record NamespaceConfigRules(ConfigRuleContext context) {
 
   private void fileSize(String name, ParsedConfigSection engine, boolean files) {
     if (files && !engine.has("filesize")) {
-      report(CrossFieldRules.NO_FILESIZE, engine.path() + ".filesize", name);
+      context.report(CrossFieldRules.NO_FILESIZE, engine.path() + ".filesize", name);
     }
     if (!files && engine.has("filesize")) {
-      report(CrossFieldRules.FILESIZE_WITHOUT_FILE, engine.path() + ".filesize", name);
+      context.report(CrossFieldRules.FILESIZE_WITHOUT_FILE, engine.path() + ".filesize", name);
     }
   }
 
@@ -119,14 +119,10 @@ record NamespaceConfigRules(ConfigRuleContext context) {
       for (ConfigValue entry : engine.entries(kind)) {
         for (String word : entry.tokens()) {
           if (!used.add(word)) {
-            report(CrossFieldRules.PATH_USED_TWICE, entry.path(), word);
+            context.report(CrossFieldRules.PATH_USED_TWICE, entry.path(), word);
           }
         }
       }
     }
-  }
-
-  private void report(ConfigRule rule, String path, Object... words) {
-    context.findings().add(rule.finding(path, words));
   }
 }

@@ -23,24 +23,25 @@ record ServiceNetworkRules(ConfigRuleContext context) {
   private void identity(ParsedConfigSection service) {
     Optional<ConfigValue> id = service.entry("node-id");
     if (id.isPresent() && service.has("node-id-interface")) {
-      report(CrossFieldRules.TWO_NODE_IDS, id.get().path());
+      context.report(CrossFieldRules.TWO_NODE_IDS, id.get().path());
     }
     if (id.isPresent() && context.size() > 1) {
-      report(CrossFieldRules.SHARED_NODE_ID, id.get().path(), id.get().text(), context.size());
+      context.report(
+          CrossFieldRules.SHARED_NODE_ID, id.get().path(), id.get().text(), context.size());
     }
   }
 
   private void smallestCluster(ParsedConfigSection service) {
     BigInteger minSize = service.number("min-cluster-size", 0);
     if (context.size() > 0 && minSize.compareTo(BigInteger.valueOf(context.size())) > 0) {
-      report(
+      context.report(
           CrossFieldRules.MIN_CLUSTER_SIZE,
           "service.min-cluster-size",
           minSize,
           context.size(),
           context.size());
     } else if (context.size() > 1 && minSize.equals(BigInteger.valueOf(context.size()))) {
-      report(
+      context.report(
           CrossFieldRules.MIN_CLUSTER_SIZE_EQUALS_SIZE,
           "service.min-cluster-size",
           minSize,
@@ -52,7 +53,7 @@ record ServiceNetworkRules(ConfigRuleContext context) {
   private void bestPractices(ParsedConfigSection service) {
     boolean noAdminPort = context.sections("network", "admin").isEmpty();
     if (noAdminPort && service.isTrue(ENFORCED)) {
-      report(CrossFieldRules.ADMIN_ENFORCED, service.path() + "." + ENFORCED);
+      context.report(CrossFieldRules.ADMIN_ENFORCED, service.path() + "." + ENFORCED);
     }
   }
 
@@ -63,7 +64,7 @@ record ServiceNetworkRules(ConfigRuleContext context) {
             .multiply(orDefault(heartbeat, "timeout"))
             .divide(BigInteger.valueOf(3));
     if (connect.compareTo(third) > 0) {
-      report(
+      context.report(
           CrossFieldRules.HEARTBEAT_TIMES,
           heartbeat.path() + ".connect-timeout-ms",
           third,
@@ -73,9 +74,9 @@ record ServiceNetworkRules(ConfigRuleContext context) {
     heartbeat
         .entry("mode")
         .filter(mode -> mode.text().equals("multicast"))
-        .ifPresent(mode -> report(CrossFieldRules.MULTICAST, mode.path()));
+        .ifPresent(mode -> context.report(CrossFieldRules.MULTICAST, mode.path()));
     if (heartbeat.has("multicast-group")) {
-      report(CrossFieldRules.MULTICAST_GROUP, heartbeat.path() + ".multicast-group");
+      context.report(CrossFieldRules.MULTICAST_GROUP, heartbeat.path() + ".multicast-group");
     }
   }
 
@@ -83,7 +84,7 @@ record ServiceNetworkRules(ConfigRuleContext context) {
     BigInteger threads = orDefault(fabric, "channel-rw-recv-threads");
     BigInteger pools = orDefault(fabric, "channel-rw-recv-pools");
     if (pools.signum() > 0 && threads.mod(pools).signum() != 0) {
-      report(
+      context.report(
           CrossFieldRules.FABRIC_RECEIVERS,
           fabric.path() + ".channel-rw-recv-threads",
           threads,
@@ -99,7 +100,8 @@ record ServiceNetworkRules(ConfigRuleContext context) {
         Optional<BigInteger> port = stanza.number("port");
         String other = port.map(one -> taken.putIfAbsent(one, listener)).orElse("");
         if (!other.isEmpty()) {
-          report(CrossFieldRules.PORT_TAKEN, stanza.path() + ".port", port.orElseThrow(), other);
+          context.report(
+              CrossFieldRules.PORT_TAKEN, stanza.path() + ".port", port.orElseThrow(), other);
         }
       }
     }
@@ -110,9 +112,5 @@ record ServiceNetworkRules(ConfigRuleContext context) {
         .number(name)
         .or(() -> context.table().defaultOf(stanza.context(), name).map(BigInteger::new))
         .orElse(BigInteger.ZERO);
-  }
-
-  private void report(ConfigRule rule, String path, Object... words) {
-    context.findings().add(rule.finding(path, words));
   }
 }

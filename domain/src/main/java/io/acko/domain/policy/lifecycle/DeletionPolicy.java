@@ -4,7 +4,6 @@ import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -48,7 +47,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return resource.lifecycle().isProtected()
-        ? waitFor(Reason.DELETION_PROTECTED, PROTECTED)
+        ? PolicyResult.waitFor(Reason.DELETION_PROTECTED, PROTECTED)
         : cleanup(context)
             .orElseGet(
                 () -> patch(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
@@ -140,7 +139,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
         ? sets.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                waitFor(
+                PolicyResult.waitFor(
                     Reason.DELETING_STATEFUL_SETS,
                     "Waiting for the StatefulSets to be deleted before deleting their PVCs"))
         : Optional.of(new PolicyResult.Apply(steps));
@@ -157,17 +156,13 @@ public final class DeletionPolicy implements ReconcilePolicy {
                         pvc, "the cluster is being deleted and cascadeDelete is true"))
             .toList();
     return steps.isEmpty()
-        ? waitFor(
+        ? PolicyResult.waitFor(
             Reason.DELETING_PVCS,
             "Waiting for PVCs to be deleted: "
                 + toDelete.stream()
                     .map(pvc -> pvc.object().ref().name())
                     .collect(Collectors.joining(", ")))
         : new PolicyResult.Apply(steps);
-  }
-
-  private static PolicyResult waitFor(Reason reason, String what) {
-    return new PolicyResult.Wait(new WaitReason(reason, what, Optional.empty()));
   }
 
   private static PolicyResult patch(ClusterResource resource, MetadataPatch change) {

@@ -4,7 +4,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -27,16 +26,15 @@ public final class TemplateSnapshotPolicy implements ReconcilePolicy {
     ClusterResource resource = context.resource();
     // The template may add storage, and a StatefulSet cannot get more PVC templates later.
     if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
-      return new PolicyResult.Wait(
-          new WaitReason(
-              Reason.TEMPLATE_UNAVAILABLE,
-              "Template '"
-                  + name
-                  + "' (spec.templateRef) is unavailable: "
-                  + reason
-                  + ". Nothing is applied until it is available. Create the template, or copy its"
-                  + " values into the spec and remove spec.templateRef",
-              Optional.of(RECHECK)));
+      return PolicyResult.waitFor(
+          Reason.TEMPLATE_UNAVAILABLE,
+          "Template '"
+              + name
+              + "' (spec.templateRef) is unavailable: "
+              + reason
+              + ". Nothing is applied until it is available. Create the template, or copy its"
+              + " values into the spec and remove spec.templateRef",
+          RECHECK);
     }
     boolean requested = resource.templateResolver().resyncRequested();
     return requested && isFulfilled(resource)

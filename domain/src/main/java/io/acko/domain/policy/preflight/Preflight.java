@@ -188,7 +188,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
     return !container.isEmpty()
         && Stream.of("initContainers", "containers")
             .flatMap(list -> spec.list(list).maps().stream())
-            .noneMatch(one -> one.text("name").equals(Optional.of(container)));
+            .noneMatch(one -> one.has("name", container));
   }
 
   /** Returns whether admission moves the StatefulSet to another registry, but not this pod. */
@@ -205,7 +205,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
 
   private static Optional<JsonObject> userContainer(ClusterSpec spec, String name) {
     return Stream.concat(spec.pod().initContainers().stream(), spec.pod().sidecars().stream())
-        .filter(container -> container.text("name").equals(Optional.of(name)))
+        .filter(container -> container.has("name", name))
         .findFirst();
   }
 
@@ -222,7 +222,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
    * retries.
    */
   boolean isReported(Instant now) {
-    return switch (observed.resource().status().breaker().state()) {
+    return switch (observed.status().breaker().state()) {
       case BreakerOpenState _ -> true;
       case BreakerHalfOpenState _ -> false;
       case BreakerClosedState closed ->

@@ -1,7 +1,6 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.failure.Failure;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -31,13 +30,12 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
         .findFirst()
         .<PolicyResult>map(
             running ->
-                new PolicyResult.Wait(
-                    new WaitReason(
-                        Reason.PREFLIGHT_RUNNING,
-                        "Testing the change in preflight pod "
-                            + running.name()
-                            + " before any pod is restarted",
-                        Optional.of(RECHECK))))
+                PolicyResult.waitFor(
+                    Reason.PREFLIGHT_RUNNING,
+                    "Testing the change in preflight pod "
+                        + running.name()
+                        + " before any pod is restarted",
+                    RECHECK))
         .orElseGet(PolicyResult.InSync::new);
   }
 }

@@ -52,7 +52,7 @@ public final class MonitoringPolicy implements ReconcilePolicy {
 
   /** Applies the object only if the lookup succeeded and it is absent or owned by this cluster. */
   private static List<WriteStep> applyIfOwned(ReconcileContext context, Manifest desired) {
-    return switch (context.observed().kubernetes().unwatched().of(desired.ref())) {
+    return switch (context.observed().unwatched().of(desired.ref())) {
       case ObjectLookup.Absent _ -> context.apply(desired);
       case ObjectLookup.Found _ ->
           context.owned(desired.ref()).filter(one -> !one.terminating()).isPresent()

@@ -1,6 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
@@ -27,6 +26,6 @@ final class BlockedScaleUp {
         .mapToObj(i -> StalePvcCheck.blocker(context.observed(), racks.get(i), replicas.get(i)))
         .flatMap(Optional::stream)
         .findFirst()
-        .map(why -> new PolicyResult.Wait(new WaitReason(Reason.STALE_PVC, why, Optional.empty())));
+        .map(why -> PolicyResult.waitFor(Reason.STALE_PVC, why));
   }
 }

@@ -4,7 +4,6 @@ import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -77,14 +76,13 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult cannotMove(ReconcileContext context, ObservedPod pod) {
-    return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.NO_ELIGIBLE_NODE,
-            pod.name()
-                + " cannot be moved off Kubernetes node "
-                + pod.nodeName().orElseThrow()
-                + ", which is in spec.k8sNodeBlockList: "
-                + blocker(context.observed(), pod).orElse(""),
-            Optional.of(RECHECK)));
+    return PolicyResult.waitFor(
+        Reason.NO_ELIGIBLE_NODE,
+        pod.name()
+            + " cannot be moved off Kubernetes node "
+            + pod.nodeName().orElseThrow()
+            + ", which is in spec.k8sNodeBlockList: "
+            + blocker(context.observed(), pod).orElse(""),
+        RECHECK);
   }
 }

@@ -3,7 +3,6 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -14,7 +13,6 @@ import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -97,11 +95,9 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
             .filter(name -> !names.contains(name))
             .map(name -> name + problem(context, name))
             .collect(Collectors.joining(", "));
-    return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.OPERATION_IN_PROGRESS,
-            "Operation " + run.id() + " is waiting for restarted pods to become ready: " + others,
-            Optional.empty()));
+    return PolicyResult.waitFor(
+        Reason.OPERATION_IN_PROGRESS,
+        "Operation " + run.id() + " is waiting for restarted pods to become ready: " + others);
   }
 
   private static String problem(ReconcileContext context, String name) {

@@ -68,7 +68,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             .filter(run -> run.isPending(pod.name(), pod.uid()))
             .map(run -> RestartReason.of(run.kind()));
     return requested.isEmpty()
-            && pod.isOnAnyNodeOf(observed.resource().spec().blockedNodes())
+            && pod.isOnAnyNodeOf(observed.spec().blockedNodes())
             && ReschedulingEstimator.blocker(
                     observed, pod, RackTopology.of(observed).rackOf(pod.name()))
                 .isEmpty()
@@ -171,8 +171,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * succeeded. Pods are refilled one at a time.
    */
   private int batch(RackStatefulSet set) {
-    int requested =
-        observed.resource().spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
+    int requested = observed.spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
     return hasUpdatedPod(set) && due.stream().noneMatch(this::refills)
         ? Math.max(1, Math.min(requested, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
@@ -180,10 +179,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
 
   private boolean refills(ObservedPod pod) {
     return PlannedRefills.isRequested(
-        observed.resource().spec(),
-        observed.resource().names(),
-        safety.operatorState().operation(),
-        pod);
+        observed.spec(), observed.names(), safety.operatorState().operation(), pod);
   }
 
   /** Checks this rack only, because a change may affect a single rack. */
@@ -201,6 +197,6 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   static boolean wouldFallBelowMinClusterSize(ObservedCluster observed) {
     return observed.resource().appliedSpec().stream()
         .flatMap(ServerConfig::ofRacks)
-        .anyMatch(config -> config.minClusterSize() > observed.resource().spec().size());
+        .anyMatch(config -> config.minClusterSize() > observed.spec().size());
   }
 }

@@ -2,11 +2,14 @@ package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.OrderedPodCreation;
 import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.plan.WaitReason;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Reason;
@@ -14,6 +17,7 @@ import io.acko.domain.status.ScaleDownRollback;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Removes surplus pods, one at a time in the whole cluster and after the safety checks. Each
@@ -35,11 +39,8 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult unfinished(String why) {
-    return new PolicyResult.Wait(
-        new WaitReason(
-            SafetyCheck.OTHER_PODS_READY.reason(),
-            "The scale-down is waiting: " + why,
-            Optional.empty()));
+    return PolicyResult.waitFor(
+        SafetyCheck.OTHER_PODS_READY.reason(), "The scale-down is waiting: " + why);
   }
 
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
@@ -47,7 +48,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
     List<WriteStep> steps =
         context.operatorState().journal().scaleDown().isPresent()
             ? List.of()
-            : RemovedRackCleanup.of(context, topology);
+            : deleteRemovedRacks(context, topology);
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
   }
 
@@ -72,15 +73,58 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult rolledBack(ScaleDownRollback rollback) {
-    return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.SCALE_DOWN_ROLLED_BACK,
-            rollback.statefulSet()
-                + " keeps "
-                + rollback.replicas()
-                + " pods, because records were missing after the scale-down: "
-                + rollback.missing()
-                + ". Check the data, then revert the scale-down in the spec and request it again",
-            Optional.empty()));
+    return PolicyResult.waitFor(
+        Reason.SCALE_DOWN_ROLLED_BACK,
+        rollback.statefulSet()
+            + " keeps "
+            + rollback.replicas()
+            + " pods, because records were missing after the scale-down: "
+            + rollback.missing()
+            + ". Check the data, then revert the scale-down in the spec and request it again");
+  }
+
+  /** Deletes the StatefulSet and ConfigMap of a removed rack once it has no pods. */
+  private static List<WriteStep> deleteRemovedRacks(
+      ReconcileContext context, RackTopology topology) {
+    return Stream.concat(
+            topology.statefulSets().stream()
+                .filter(set -> set.rack().isEmpty() && isEmpty(context, set))
+                .filter(set -> arePvcsMarked(context, set))
+                .map(RackStatefulSet::object),
+            context.observed().objects().values().stream()
+                .filter(object -> isOrphanedConfigMap(context, topology, object)))
+        .filter(object -> !object.terminating())
+        .<WriteStep>map(object -> WriteStep.Delete.of(object, "its rack was removed from the spec"))
+        .toList();
+  }
+
+  /** The StatefulSet has 0 replicas, its controller has observed that, and no pod is left. */
+  private static boolean isEmpty(ReconcileContext context, RackStatefulSet set) {
+    return set.replicasIncludingHibernated() == 0
+        && set.isObserved()
+        && context.observed().pods().stream()
+            .noneMatch(pod -> pod.name().startsWith(set.name() + "-"));
+  }
+
+  /** Until its PVCs are marked or deleted, only the StatefulSet shows that they are stale. */
+  private static boolean arePvcsMarked(ReconcileContext context, RackStatefulSet set) {
+    return context.pvcs().all().stream()
+        .filter(pvc -> pvc.rack() == set.id() && !pvc.isOfOtherCluster(context.resource().uid()))
+        .map(Pvc::object)
+        .allMatch(pvc -> pvc.terminating() || ClusterPvcs.isMarkedStale(pvc));
+  }
+
+  /** Matches the ConfigMap of a removed rack whose StatefulSet is gone. */
+  private static boolean isOrphanedConfigMap(
+      ReconcileContext context, RackTopology topology, ObservedObject object) {
+    Optional<Integer> rack =
+        object.ref().kind() == ObjectKind.CONFIG_MAP
+            ? context.names().rackOf(object.ref())
+            : Optional.empty();
+    boolean managed = context.resource().manages(object);
+    return managed
+        && rack.filter(id -> context.spec().rack(id).isEmpty())
+            .filter(id -> topology.forRack(id).isEmpty())
+            .isPresent();
   }
 }

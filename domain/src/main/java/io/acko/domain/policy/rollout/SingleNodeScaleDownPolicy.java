@@ -3,14 +3,12 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,11 +36,9 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
         .findFirst()
         .<PolicyResult>map(
             pod ->
-                new PolicyResult.Wait(
-                    new WaitReason(
-                        SafetyCheck.REMOVED_PODS_GONE.reason(),
-                        "The replication factor is lowered after " + pod.name() + " has terminated",
-                        Optional.empty())))
+                PolicyResult.waitFor(
+                    SafetyCheck.REMOVED_PODS_GONE.reason(),
+                    "The replication factor is lowered after " + pod.name() + " has terminated"))
         .orElseGet(PolicyResult.InSync::new);
   }
 

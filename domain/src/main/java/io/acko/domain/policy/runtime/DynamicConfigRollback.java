@@ -39,13 +39,11 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
     boolean broken = context.observed().pods().stream().anyMatch(pod -> !pod.server().isServing());
     return broken
         ? new PolicyResult.InSync()
-        : new PolicyResult.Wait(
-            new WaitReason(
-                Reason.DYNAMIC_CONFIG_REJECTED,
-                "Aerospike rejected the dynamic configuration change, and the previous values"
-                    + " were restored. Correct spec.aerospikeConfig, or set "
-                    + "spec.enableDynamicConfigUpdate to false to apply it with a rolling restart",
-                Optional.empty()));
+        : PolicyResult.waitFor(
+            Reason.DYNAMIC_CONFIG_REJECTED,
+            "Aerospike rejected the dynamic configuration change, and the previous values"
+                + " were restored. Correct spec.aerospikeConfig, or set "
+                + "spec.enableDynamicConfigUpdate to false to apply it with a rolling restart");
   }
 
   private PolicyResult restoreThenStore(PersistedOperatorState after) {

@@ -2,7 +2,6 @@ package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -106,11 +105,10 @@ final class SetConfigSteps {
   }
 
   static PolicyResult waiting(List<String> unknown) {
-    return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.RUNTIME_CONFIG_UNKNOWN,
-            unknown.stream().limit(3).collect(Collectors.joining("; ")),
-            Optional.of(LATER)));
+    return PolicyResult.waitFor(
+        Reason.RUNTIME_CONFIG_UNKNOWN,
+        unknown.stream().limit(3).collect(Collectors.joining("; ")),
+        LATER);
   }
 
   /** Returns the step that sends commands to one node; empty if it has no endpoint. */
@@ -132,11 +130,8 @@ final class SetConfigSteps {
     Optional<PersistedOperatorState> tried =
         Optional.of(context.operatorState().withDynamicConfig(Optional.of(rollout)));
     return steps.isEmpty()
-        ? new PolicyResult.Wait(
-            new WaitReason(
-                Reason.APPLYING_DYNAMIC_CONFIG,
-                "The Aerospike nodes are unreachable",
-                Optional.of(LATER)))
+        ? PolicyResult.waitFor(
+            Reason.APPLYING_DYNAMIC_CONFIG, "The Aerospike nodes are unreachable", LATER)
         : new PolicyResult.Apply(steps, tried, tried);
   }
 }

@@ -5,7 +5,6 @@ import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -74,8 +73,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
       ReconcileContext context, String namespace, String why, List<String> all) {
     String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
     String hint = DataLossOverride.of(context.resource()).hint(all);
-    return new PolicyResult.Wait(
-        new WaitReason(Reason.SPEC_WOULD_LOSE_DATA, what + hint, Optional.empty()));
+    return PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + hint);
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */

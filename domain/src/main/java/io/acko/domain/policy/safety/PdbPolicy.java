@@ -145,13 +145,12 @@ public final class PdbPolicy implements ReconcilePolicy {
 
   /** Limits maxUnavailable so that evictions cannot remove all replicas of a record. */
   private static JsonValue maxUnavailable(ObservedCluster observed) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     // A higher replication factor protects the data only after it has been applied. The nodes are
     // asked as well, because appliedSpec is not updated by a rollout that did not complete.
     Stream<ReplicationFactors> declared =
         Stream.concat(
-                Stream.of(spec),
-                observed.resource().status().appliedSpec().map(ClusterSpec::read).stream())
+                Stream.of(spec), observed.status().appliedSpec().map(ClusterSpec::read).stream())
             .map(ReplicationFactors::of);
     Stream<ReplicationFactors> running =
         observed.servers().stream()

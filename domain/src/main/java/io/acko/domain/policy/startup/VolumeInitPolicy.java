@@ -83,7 +83,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
       ObservedCluster observed, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
     List<VolumeInitStateMachine> volumes =
         pvcs.stream().map(pvc -> progress(observed, pvc, pod)).toList();
-    int threads = storage(observed.resource().spec(), set).cleanupThreads();
+    int threads = storage(observed.spec(), set).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
         .map(command -> WriteStep.Annotate.of(pod, ObjectNames.VOLUME_INIT_COMMAND, command));
   }
@@ -94,7 +94,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
 
   private static VolumeInitStateMachine progress(
       ObservedCluster observed, Pvc pvc, ObservedPod pod) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     return new VolumeInitStateMachine(
         pvc.volume(),
         VolumeInitState.of(pvc.object()),

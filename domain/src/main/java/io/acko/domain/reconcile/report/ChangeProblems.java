@@ -105,7 +105,7 @@ final class ChangeProblems {
   static Optional<Problem> refusedDrains(StatusInput input, ClusterStatus next) {
     ObservedCluster observed = input.inEffect();
     ClusterStatus status =
-        observed.resource().status().toBuilder()
+        observed.status().toBuilder()
             .appliedSpec(next.appliedSpec())
             .milestones(next.milestones())
             .build();

@@ -67,7 +67,7 @@ record ClusterHealth(
 
   /** Only {@code configPending} refers to {@code requested}, which may not be in effect. */
   static ClusterHealth of(ObservedCluster observed, ClusterSpec requested, Instant now) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     List<ObservedPod> serving =
         observed.pods().stream()
             .filter(pod -> (pod.ready() || pod.isJoining()) && !pod.terminating())
@@ -91,7 +91,7 @@ record ClusterHealth(
         all ? agreedSize(nodes) : Optional.empty(),
         membershipProblem(observed, serving, nodes),
         all ? migrations(nodes) : Optional.empty(),
-        NamespaceStatusCalculator.of(observed, observed.resource().status().namespaces()));
+        NamespaceStatusCalculator.of(observed, observed.status().namespaces()));
   }
 
   /** Returns whether the cluster is hibernated and all its pods are gone. */

@@ -40,8 +40,7 @@ public final class EventFactory {
     return switch (event) {
       case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key(), input);
       case CircuitBreakerEvent.Failed(var failure, int failures, var next) ->
-          new ClusterEvent(
-              Severity.WARNING,
+          ClusterEvent.warning(
               "ReconcileError",
               failure.reason().text()
                   + " (failure "
@@ -52,20 +51,15 @@ public final class EventFactory {
                   + next.truncatedTo(ChronoUnit.SECONDS),
               "failed/" + failure.reason() + "/" + input + "/" + hour(next));
       case CircuitBreakerEvent.HalfOpened(BreakerOpenCause cause, int openings) ->
-          new ClusterEvent(
-              Severity.NORMAL,
+          ClusterEvent.normal(
               "CircuitBreakerHalfOpen",
               "Running one trial reconcile after " + cause.text(),
               "trial/" + openings);
       case CircuitBreakerEvent.Reset(var cause, int openings) ->
-          new ClusterEvent(
-              Severity.NORMAL,
-              "CircuitBreakerReset",
-              cause.text() + ": " + describe(cause),
-              "closed/" + openings);
+          ClusterEvent.normal(
+              "CircuitBreakerReset", cause.text() + ": " + describe(cause), "closed/" + openings);
       case CircuitBreakerEvent.Recovered(int failures) ->
-          new ClusterEvent(
-              Severity.NORMAL,
+          ClusterEvent.normal(
               "ReconcileRecovered",
               "Reconcile succeeded after " + failures + " failures",
               "recovered/" + failures + "/" + input);
@@ -102,7 +96,7 @@ public final class EventFactory {
         opened.reason().concernsPod()
             ? opened.reason() + "/" + input
             : String.valueOf(opened.openCount());
-    return new ClusterEvent(Severity.WARNING, reason, message, "opened/" + state);
+    return ClusterEvent.warning(reason, message, "opened/" + state);
   }
 
   /** Creates the event for a completed step. Most steps have none. */
@@ -113,38 +107,31 @@ public final class EventFactory {
       case WriteStep.RestartPod(String pod, var seen, String why, var method)
           when method == WriteStep.RemovalMethod.FORCE ->
           Optional.of(
-              new ClusterEvent(
-                  Severity.WARNING,
+              ClusterEvent.warning(
                   "LostPodReplaced",
                   pod + " was force-deleted and is created again: " + why,
                   "lost/" + seen.uid().text()));
       case WriteStep.RestartPod(String pod, var _, String why, var _) ->
           Optional.of(
-              new ClusterEvent(
-                  Severity.NORMAL,
-                  "PodColdRestarted",
-                  pod + ": " + why,
-                  "restart/" + version.text()));
+              ClusterEvent.normal(
+                  "PodColdRestarted", pod + ": " + why, "restart/" + version.text()));
       case WriteStep.Scale(ObjectRef set, int from, int replicas, var _, String why) ->
           Optional.of(
-              new ClusterEvent(
-                  Severity.NORMAL,
+              ClusterEvent.normal(
                   "RackScaled",
                   set.name() + " from " + from + " to " + replicas + " replicas: " + why,
                   "applied/" + set + "/" + version.text()));
       case WriteStep.Delete(ObjectRef target, var seen, String why) ->
           step.removesPod()
               ? Optional.of(
-                  new ClusterEvent(
-                      Severity.NORMAL,
+                  ClusterEvent.normal(
                       "PodColdRestarted",
                       target.name() + ": " + why,
                       "restart/" + seen.uid().text()))
               : Optional.empty();
       case WriteStep.RecordConfigHash(String pod, var _, var _, var seen) ->
           Optional.of(
-              new ClusterEvent(
-                  Severity.NORMAL,
+              ClusterEvent.normal(
                   "DynamicConfigApplied",
                   pod + " applied the configuration change without a restart",
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
@@ -161,8 +148,7 @@ public final class EventFactory {
   private static Optional<ClusterEvent> resumedWithoutPod(WriteStep.Annotate step) {
     return step.annotation().equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
         ? Optional.of(
-            new ClusterEvent(
-                Severity.WARNING,
+            ClusterEvent.warning(
                 "ResumedWithMissingPod",
                 step.target().name() + " is not ready; the cluster resumes without it",
                 "woken/" + step.precondition().uid().text()))
@@ -181,8 +167,7 @@ public final class EventFactory {
         .findFirst()
         .map(
             why ->
-                new ClusterEvent(
-                    Severity.WARNING,
+                ClusterEvent.warning(
                     "PreflightSkipped",
                     "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. The preflight pod gave no result: "
                         + why,
@@ -192,13 +177,11 @@ public final class EventFactory {
   private static ClusterEvent readinessGate(WriteStep.SetReadinessGate gate) {
     String dedupKey = "gate/" + gate.uid().text() + "/" + gate.at();
     return gate.satisfied()
-        ? new ClusterEvent(
-            Severity.NORMAL,
+        ? ClusterEvent.normal(
             "ReadinessGateSatisfied",
             gate.pod() + " has joined the cluster; its readiness gate is satisfied",
             dedupKey)
-        : new ClusterEvent(
-            Severity.WARNING,
+        : ClusterEvent.warning(
             "ReadinessGateBlocking",
             gate.pod() + " no longer satisfies its readiness gate: " + gate.message(),
             dedupKey);
@@ -220,8 +203,7 @@ public final class EventFactory {
         .ifPresent(
             paused ->
                 events.add(
-                    new ClusterEvent(
-                        Severity.NORMAL,
+                    ClusterEvent.normal(
                         "ReconciliationResumed",
                         "Reconciliation resumed",
                         "resumed/" + paused.lastTransitionTime())));
@@ -229,9 +211,7 @@ public final class EventFactory {
     becameTrue(before, after, ConditionType.BOOTSTRAPPED)
         .ifPresent(
             ended ->
-                events.add(
-                    new ClusterEvent(
-                        Severity.NORMAL, "Bootstrapped", ended.message(), "bootstrapped")));
+                events.add(ClusterEvent.normal("Bootstrapped", ended.message(), "bootstrapped")));
     // Users may believe that their data is protected, although the cluster works as it can.
     after
         .problem(Category.ACCESS_CONTROL)
@@ -306,8 +286,7 @@ public final class EventFactory {
             .orElse(List.of());
     if (!scaled && !changed.isEmpty()) {
       return Optional.of(
-          new ClusterEvent(
-              Severity.NORMAL,
+          ClusterEvent.normal(
               "StatefulSetModified",
               ref.name()
                   + " differs from the desired state in "
@@ -316,8 +295,7 @@ public final class EventFactory {
               "modified/" + ref + "/" + dedupKey));
     }
     return Optional.of(
-        new ClusterEvent(
-            Severity.NORMAL,
+        ClusterEvent.normal(
             scaled
                 ? "RackScaled"
                 : (ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET ? "PDB" : ref.kind().kind())

@@ -33,7 +33,6 @@ final class FeatureProblems {
     ObservedCluster observed = input.inEffect();
     List<Problem> all = new ArrayList<>(monitoring(input));
     observed
-        .resource()
         .spec()
         .networking()
         .policyKind()
@@ -60,7 +59,7 @@ final class FeatureProblems {
     return !desiredMonitoring(resource).isEmpty()
         || (input.before().milestones().hasMonitoringObjects()
             && Stream.of(resource.names().serviceMonitor(), resource.names().prometheusRule())
-                .map(input.observed().kubernetes().unwatched()::of)
+                .map(input.observed().unwatched()::of)
                 .anyMatch(
                     lookup ->
                         lookup instanceof ObjectLookup.Failed
@@ -95,13 +94,13 @@ final class FeatureProblems {
     return unwritten.isPresent()
         ? List.of(unwritten.get())
         : desiredMonitoring(input.observed().resource()).stream()
-            .filter(ref -> input.observed().kubernetes().unwatched().objects().containsKey(ref))
+            .filter(ref -> input.observed().unwatched().objects().containsKey(ref))
             .flatMap(ref -> lookup(input.observed(), ref).stream())
             .toList();
   }
 
   private static Optional<Problem> lookup(ObservedCluster observed, ObjectRef ref) {
-    return switch (observed.kubernetes().unwatched().of(ref)) {
+    return switch (observed.unwatched().of(ref)) {
       case ObjectLookup.Found(ObservedObject object) when !observed.resource().manages(object) ->
           Optional.of(
               new Problem(

@@ -32,7 +32,7 @@ final class MemberTracker {
   private MemberTracker(StatusInput input) {
     observed = input.observed();
     now = input.now();
-    states = List.of(observed.resource().status().operatorState(), input.operatorState());
+    states = List.of(observed.storedState(), input.operatorState());
   }
 
   static SortedMap<String, Member> of(StatusInput input) {
@@ -49,7 +49,7 @@ final class MemberTracker {
 
   /** A ready pod without an entry has joined earlier, for example before the status was lost. */
   private Optional<Member> previous(String name) {
-    return Optional.ofNullable(observed.resource().status().members().get(name))
+    return Optional.ofNullable(observed.status().members().get(name))
         .filter(member -> member.isMissing() || !wasStoppedByOperator(name, member.pod()))
         .or(
             () ->

@@ -218,8 +218,7 @@ public final class NamespaceStatusCalculator {
   }
 
   private boolean hasAllNodes() {
-    return nodes.size() == observed.pods().size()
-        && nodes.size() >= observed.resource().spec().size();
+    return nodes.size() == observed.pods().size() && nodes.size() >= observed.spec().size();
   }
 
   /** While a node is missing or partitions migrate, the others hold more than their share. */

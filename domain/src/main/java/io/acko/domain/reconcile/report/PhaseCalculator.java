@@ -220,8 +220,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
   }
 
   private static boolean isScalingUp(StatusInput input, ClusterHealth health) {
-    Optional<Integer> before =
-        input.observed().resource().status().appliedSpec().flatMap(spec -> spec.integer("size"));
+    Optional<Integer> before = input.before().appliedSpec().flatMap(spec -> spec.integer("size"));
     return before.filter(size -> size < health.desired()).isPresent();
   }
 }

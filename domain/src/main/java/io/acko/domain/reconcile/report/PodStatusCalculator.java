@@ -90,7 +90,7 @@ final class PodStatusCalculator {
   /** Returns the plan of the rollout that this reconcile starts, continues or completes. */
   private static Optional<DynamicConfigPlan> planInProgress(StatusInput input) {
     return applying(input.operatorState())
-        .or(() -> applying(input.observed().resource().status().operatorState()))
+        .or(() -> applying(input.observed().storedState()))
         .filter(_ -> input.mode() instanceof ReconcileMode.Active)
         .flatMap(
             rollout ->
@@ -111,7 +111,7 @@ final class PodStatusCalculator {
    */
   private static List<DynamicConfigChange> dynamicConfigChanges(
       StatusInput input, Optional<DynamicConfigPlan> plan, ObservedPod pod) {
-    ClusterStatus stored = input.observed().resource().status();
+    ClusterStatus stored = input.before();
     List<DynamicConfigChange> before =
         Optional.ofNullable(stored.pods().get(pod.name()))
             .map(PodStatus::dynamicConfigChanges)
@@ -160,7 +160,7 @@ final class PodStatusCalculator {
 
   /** Records the restart once the pod has been replaced, and keeps it afterwards. */
   private static Optional<LastRestart> lastRestart(StatusInput input, ObservedPod pod) {
-    PersistedOperatorState known = input.observed().resource().status().operatorState();
+    PersistedOperatorState known = input.observed().storedState();
     return known
         .journal()
         .current()
@@ -170,7 +170,7 @@ final class PodStatusCalculator {
                 RestartHistory.reason(one.type()).map(why -> new LastRestart(why, one.startTime())))
         .or(
             () ->
-                Optional.ofNullable(input.observed().resource().status().pods().get(pod.name()))
+                Optional.ofNullable(input.before().pods().get(pod.name()))
                     .flatMap(PodStatus::lastRestart));
   }
 

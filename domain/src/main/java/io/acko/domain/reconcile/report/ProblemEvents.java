@@ -1,7 +1,6 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PossibleDataLoss;
@@ -15,14 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates one Warning for each new problem that needs a person, and the events for their ends. */
-final class ProblemEvents {
-  private final ClusterStatus before;
-  private final ClusterStatus after;
-
-  ProblemEvents(ClusterStatus before, ClusterStatus after) {
-    this.before = before;
-    this.after = after;
-  }
+record ProblemEvents(ClusterStatus before, ClusterStatus after) {
 
   /** Pods that get the same problem together share one event. */
   List<ClusterEvent> events() {
@@ -76,8 +68,7 @@ final class ProblemEvents {
     String prefix = first.is(Category.POD) ? first.reason().text() + ": " : "";
 
     String kind = hasEndEvent(first) ? first.reason().category().name() : first.reason().text();
-    return new ClusterEvent(
-        Severity.WARNING,
+    return ClusterEvent.warning(
         name,
         prefix + Problem.describe(problems),
         kind + "/" + subjects(problems) + "/" + occasion(first));
@@ -101,8 +92,7 @@ final class ProblemEvents {
     Reason reason = problems.getFirst().reason();
     String message = problems.stream().map(this::describeEnd).collect(Collectors.joining("; "));
     String name = reason.category().endEvent().orElseThrow();
-    return new ClusterEvent(
-        Severity.NORMAL,
+    return ClusterEvent.normal(
         name,
         message,
         name + "/" + subjects(problems) + "/" + EventFactory.lastStatusWrite(before));

@@ -84,7 +84,7 @@ final class ProblemFinder {
           new Problem(
               Reason.VALIDATION_WARNING, more > 0 ? shown + "; and " + more + " more" : shown));
     }
-    if (input.observed().resource().spec().hasAccessControl()) {
+    if (input.observed().spec().hasAccessControl()) {
       notes.add(
           new Problem(
               Reason.EDITION_UNSUPPORTED,

@@ -3,7 +3,6 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ChangeProgress;
@@ -57,7 +56,7 @@ final class ProgressCalculator {
     this.health = health;
     observed = input.inEffect();
     topology = RackTopology.of(observed);
-    before = input.observed().resource().status();
+    before = input.before();
     state = input.operatorState().disruption();
     ignored =
         health.allPodsReady()
@@ -92,20 +91,16 @@ final class ProgressCalculator {
         .ifPresent(run -> pending.addAll(run.pendingPods().keySet()));
     topology.pods().stream().filter(topology::isSurplus).forEach(pending::add);
     observed.pods().stream()
-        .filter(pod -> pod.isOnAnyNodeOf(observed.resource().spec().blockedNodes()))
+        .filter(pod -> pod.isOnAnyNodeOf(observed.spec().blockedNodes()))
         .forEach(pod -> pending.add(pod.name()));
     state.lastStable().ifPresent(this::findAddedPods);
   }
 
   private void findAddedPods(StableClusterSnapshot stable) {
-    ClusterSpec spec = observed.resource().spec();
-    for (int i = 0; i < spec.racks().size(); i++) {
-      for (int ordinal = 0; ordinal < spec.rackSizes().get(i); ordinal++) {
-        String pod = observed.resource().names().pod(spec.racks().get(i).id(), ordinal);
-        if (!stable.pods().containsKey(pod) && !ignored.contains(pod)) {
-          pending.add(pod);
-          topology.forPod(pod).ifPresent(_ -> active.add(pod));
-        }
+    for (String pod : observed.names().pods(observed.spec())) {
+      if (!stable.pods().containsKey(pod) && !ignored.contains(pod)) {
+        pending.add(pod);
+        topology.forPod(pod).ifPresent(_ -> active.add(pod));
       }
     }
   }

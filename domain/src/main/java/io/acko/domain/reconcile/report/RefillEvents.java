@@ -30,7 +30,7 @@ final class RefillEvents {
 
   /** Returns the event for a command that a pod has received. */
   static Optional<ClusterEvent> of(WriteStep.Annotate command, ObservedCluster observed) {
-    DisruptionState state = observed.resource().status().operatorState().disruption();
+    DisruptionState state = observed.storedState().disruption();
     if (!command.value().equals(ObservedRefill.KEEP)) {
       return state
           .refill()
@@ -66,11 +66,11 @@ final class RefillEvents {
 
   /** Returns a warning for each pod that was due for a refill and was replaced without one. */
   static List<ClusterEvent> skipped(ObservedCluster observed, ClusterStatus after) {
-    ClusterStatus before = observed.resource().status();
+    ClusterStatus before = observed.status();
     return after.restarts().stream()
         .filter(restart -> !before.restarts().contains(restart))
         .filter(restart -> observed.pod(restart.pod()).flatMap(ObservedPod::refill).isPresent())
-        .filter(restart -> wasDue(restart, observed.resource().spec(), before.operatorState()))
+        .filter(restart -> wasDue(restart, observed.spec(), before.operatorState()))
         .filter(restart -> !hasRefill(restart.pod(), before, after))
         .map(
             restart ->
@@ -104,8 +104,7 @@ final class RefillEvents {
   }
 
   private static ClusterEvent kept(String pod, Uid uid, String why) {
-    return new ClusterEvent(
-        Severity.WARNING,
+    return ClusterEvent.warning(
         ABANDONED,
         pod
             + " keeps its storage because "

@@ -76,7 +76,7 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
     }
     SortedMap<String, Integer> byNode = lost(namespaces.values(), ReplicaPlacement::machine);
     SortedMap<String, String> zones = new TreeMap<>();
-    observed.resource().status().faultTolerance().ifPresent(before -> zones.putAll(before.zones()));
+    observed.status().faultTolerance().ifPresent(before -> zones.putAll(before.zones()));
     machines().forEach(node -> zones.put(node.host(), node.zone()));
     zones.keySet().retainAll(byNode.keySet());
     SortedMap<String, Integer> byZone =
@@ -89,7 +89,7 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
    * Returns the places that hold all replicas of some records, although the user could avoid that.
    */
   List<Problem> problems() {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     List<List<Replicas>> valued =
         namespaces.entrySet().stream()
             .filter(one -> !spec.lifecycle().cacheNamespaces().contains(one.getKey()))
@@ -146,7 +146,7 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
   }
 
   private Stream<KubernetesNodeAddresses> machines() {
-    return observed.kubernetes().unwatched().nodeAddresses().known().orElse(List.of()).stream();
+    return observed.unwatched().nodeAddresses().known().orElse(List.of()).stream();
   }
 
   private static String machine(ObservedPod pod) {

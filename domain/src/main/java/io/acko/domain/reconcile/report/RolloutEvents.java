@@ -51,7 +51,7 @@ public final class RolloutEvents {
 
   /** Returns the warnings that a restart can bring deleted records back. */
   public static List<ClusterEvent> deletedRecords(ObservedCluster observed, ClusterStatus after) {
-    ClusterStatus before = observed.resource().status();
+    ClusterStatus before = observed.status();
     List<ClusterEvent> events = new ArrayList<>(RefillEvents.skipped(observed, after));
     restartOnlyIn(after, before)
         .map(_ -> DeletedRecords.reported(observed, after.operatorState().operation()))
@@ -73,11 +73,8 @@ public final class RolloutEvents {
     restartOnlyIn(before, after)
         .map(
             start ->
-                new ClusterEvent(
-                    Severity.NORMAL,
-                    "RollingRestartCompleted",
-                    "Rolling restart completed",
-                    "restarted/" + start))
+                ClusterEvent.normal(
+                    "RollingRestartCompleted", "Rolling restart completed", "restarted/" + start))
         .ifPresent(events::add);
     Optional<String> deferral = deferralReason(after);
     if (deferral.isPresent() && !deferral.equals(deferralReason(before))) {
@@ -141,8 +138,7 @@ public final class RolloutEvents {
   }
 
   private static ClusterEvent rolledBack(ScaleDownRollback rollback) {
-    return new ClusterEvent(
-        Severity.WARNING,
+    return ClusterEvent.warning(
         Reason.SCALE_DOWN_ROLLED_BACK.text(),
         "%s is scaled up again, because records are missing: %s. A pod that returns with its PVC can bring back deleted records; delete them again, then run acko restart --refill"
             .formatted(rollback.statefulSet(), rollback.missing()),

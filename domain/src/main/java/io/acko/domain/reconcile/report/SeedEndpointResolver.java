@@ -1,7 +1,6 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,17 +12,16 @@ final class SeedEndpointResolver {
   /** Returns {@code host:port} of the seed LoadBalancer Service, once it has an address. */
   static Optional<String> endpoint(ObservedCluster observed) {
     return observed
-        .object(observed.resource().names().seedService())
+        .object(observed.names().seedService())
         .filter(service -> !service.terminating())
         .flatMap(service -> endpoint(service.body()));
   }
 
   private static Optional<String> endpoint(JsonObject service) {
     Optional<Integer> port =
-        service.map("spec").list("ports").maps().stream()
-            .flatMap(one -> one.get("port").flatMap(JsonValue::asInteger).stream())
-            .findFirst();
-    return service.map("status").map("loadBalancer").list("ingress").maps().stream()
+        service.objects("spec", "ports").flatMap(one -> one.integer("port").stream()).findFirst();
+    return service
+        .objects("status", "loadBalancer", "ingress")
         .flatMap(
             one ->
                 Stream.of(

@@ -123,8 +123,8 @@ public final class StatusCalculator {
    * it. The last valid spec covers an edit that arrives just after the pods were annotated.
    */
   private static Optional<JsonObject> runningConfig(ObservedCluster observed, boolean completed) {
-    ClusterSpec spec = observed.resource().spec();
-    ClusterStatus before = observed.resource().status();
+    ClusterSpec spec = observed.spec();
+    ClusterStatus before = observed.status();
     if (completed) {
       return spec.aerospikeConfig().filter(StatusCalculator::fits);
     }

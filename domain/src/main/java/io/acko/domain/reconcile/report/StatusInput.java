@@ -46,7 +46,7 @@ public record StatusInput(
 
   /** Returns the stored status. */
   ClusterStatus before() {
-    return observed.resource().status();
+    return observed.status();
   }
 
   /** Returns the first thing that the spec or the deletion waits for. */

@@ -3,7 +3,6 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.ClusterStatus;
 import java.util.Optional;
@@ -28,8 +27,7 @@ final class TemplateEvents {
   }
 
   private static ClusterEvent applied(TemplateSnapshot snapshot) {
-    return new ClusterEvent(
-        Severity.NORMAL,
+    return ClusterEvent.normal(
         "TemplateApplied",
         "Applied template " + snapshot.name() + " at resourceVersion " + snapshot.resourceVersion(),
         "template/" + snapshot.name() + "/" + snapshot.taken());
@@ -39,8 +37,7 @@ final class TemplateEvents {
       ClusterResource resource, TemplateSnapshot before, TemplateSnapshot snapshot) {
     return before.synced() && !snapshot.synced()
         ? Optional.of(
-            new ClusterEvent(
-                Severity.WARNING,
+            ClusterEvent.warning(
                 "TemplateDrifted",
                 "Template "
                     + snapshot.name()

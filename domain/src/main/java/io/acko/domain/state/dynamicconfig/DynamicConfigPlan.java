@@ -64,7 +64,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       if (set.rack().isPresent()) {
         Rack rack = set.rack().get();
         String from = ServerConfig.of(applied, applied.rack(rack.id()).orElse(rack)).hash();
-        String to = ServerConfig.of(observed.resource().spec(), rack).hash();
+        String to = ServerConfig.of(observed.spec(), rack).hash();
         if (!from.equals(to)) {
           request.append(set.id()).append(from).append(to);
         }
@@ -76,7 +76,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
                 .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
                 .toList();
         SortedMap<String, ConfigUpdate> updates =
-            ConfigUpdate.of(observed.resource(), observed.resource().spec(), rack, ready);
+            ConfigUpdate.of(observed.resource(), observed.spec(), rack, ready);
         for (ObservedPod pod : ready) {
           Optional.ofNullable(updates.get(pod.name()))
               .flatMap(update -> target(observed, revisions, pod, update, to))
@@ -91,7 +91,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** Returns the outdated pods that get their whole change without a restart. */
   public static List<String> podsWithoutRestart(ObservedCluster observed) {
-    if (!observed.resource().spec().enableDynamicConfigUpdate()) {
+    if (!observed.spec().enableDynamicConfigUpdate()) {
       return List.of();
     }
     return of(observed).stream()
@@ -115,7 +115,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     if (joining.isEmpty()) {
       return List.of();
     }
-    ServerConfig desired = ServerConfig.of(observed.resource().spec(), rack);
+    ServerConfig desired = ServerConfig.of(observed.spec(), rack);
     String before = ServerConfig.of(applied, applied.rack(rack.id()).orElse(rack)).hash();
     List<DynamicSetting> limits =
         Stream.of(

@@ -23,8 +23,7 @@ public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting>
   /** Returns the query; empty unless a dynamic change is planned or in progress. */
   public static Optional<GetConfigQuery> of(ObservedCluster observed) {
     Optional<DynamicConfigPlan> plan = DynamicConfigPlan.of(observed);
-    Optional<DynamicConfigRollout> rollout =
-        observed.resource().status().operatorState().dynamicConfig();
+    Optional<DynamicConfigRollout> rollout = observed.storedState().dynamicConfig();
     List<DynamicSetting> settings = new ArrayList<>();
     plan.ifPresent(
         desired ->

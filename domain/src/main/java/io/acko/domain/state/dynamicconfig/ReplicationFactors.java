@@ -9,7 +9,6 @@ import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.spec.ClusterSpec;
@@ -34,14 +33,14 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   /** Returns the desired factors. */
   public static ReplicationFactors of(ClusterSpec spec) {
     SortedMap<String, Integer> factors = new TreeMap<>();
-    spec.racks().stream()
-        .flatMap(rack -> ServerConfig.of(spec, rack).document().stream())
-        .flatMap(config -> config.list("namespaces").maps().stream())
+    ServerConfig.ofRacks(spec)
+        .flatMap(config -> config.document().stream())
+        .flatMap(config -> config.objects("namespaces"))
         .forEach(
             namespace ->
                 factors.put(
                     namespace.text("name").orElse(""),
-                    namespace.get(NAME).flatMap(JsonValue::asInteger).orElse(SERVER_DEFAULT)));
+                    namespace.integer(NAME).orElse(SERVER_DEFAULT)));
     return new ReplicationFactors(factors);
   }
 

@@ -33,7 +33,7 @@ public record ClusterPvcs(List<Pvc> all) {
 
   /** Returns the cluster UID label of a PVC. */
   public static Optional<String> clusterUid(ObservedObject pvc) {
-    return label(pvc, ObjectNames.CLUSTER_UID_LABEL);
+    return pvc.label(ObjectNames.CLUSTER_UID_LABEL);
   }
 
   /** Returns whether a PVC records that its pod was removed from the cluster. */
@@ -42,19 +42,18 @@ public record ClusterPvcs(List<Pvc> all) {
   }
 
   private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
-    return label(object, ObjectNames.RACK_LABEL)
+    return object
+        .label(ObjectNames.RACK_LABEL)
         .filter(_ -> clusterUid(object).equals(Optional.of(observed.resource().uid().text())))
         .flatMap(text -> JsonValue.of(text).asInteger())
         .flatMap(
             rack ->
-                label(object, ObjectNames.VOLUME_LABEL)
+                object
+                    .label(ObjectNames.VOLUME_LABEL)
                     .flatMap(
                         volume ->
                             claim(
-                                object,
-                                volume,
-                                rack,
-                                observed.resource().names().statefulSet(rack).name())));
+                                object, volume, rack, observed.names().statefulSet(rack).name())));
   }
 
   private static Optional<Pvc> unmarked(
@@ -62,7 +61,8 @@ public record ClusterPvcs(List<Pvc> all) {
     return topology.statefulSets().stream()
         .filter(
             _ ->
-                label(object, ObjectNames.INSTANCE_LABEL)
+                object
+                    .label(ObjectNames.INSTANCE_LABEL)
                     .equals(Optional.of(observed.resource().key().name())))
         .flatMap(
             set ->
@@ -80,9 +80,5 @@ public record ClusterPvcs(List<Pvc> all) {
             .filter(ordinal -> name.equals(prefix + ordinal))
             .map(ordinal -> new Pvc(object, volume, rack, set, ordinal))
         : Optional.empty();
-  }
-
-  private static Optional<String> label(ObservedObject object, String label) {
-    return object.body().text("metadata", "labels", label);
   }
 }

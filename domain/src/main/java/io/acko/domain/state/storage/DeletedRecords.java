@@ -72,14 +72,14 @@ public final class DeletedRecords {
 
   private static List<String> atRisk(
       ObservedCluster observed, Optional<OperationState> run, Predicate<String> selected) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     boolean refills =
         spec.lifecycle().refillsOnRestart()
             || (run.filter(OperationState::isInProgress).isPresent()
                 && spec.operation().filter(OnDemandOperation::refill).isPresent());
     return refills
         ? List.of()
-        : NamespaceStorage.of(spec, observed.resource().names())
+        : NamespaceStorage.of(spec, observed.names())
             .filter(NamespaceStorage::canRestoreDeletedRecords)
             .map(NamespaceStorage::name)
             .filter(selected)

@@ -14,8 +14,7 @@ public final class InitializedPods {
 
   /** Returns the pods that the ConfigMap of a rack lists. */
   public static List<String> listed(ObservedCluster observed, int rack) {
-    return observed.object(observed.resource().names().configMap(rack)).stream()
-        .flatMap(map -> map.body().text("data", StartupFiles.INITIALIZED_PODS).stream())
+    return observed.configMapEntry(rack, StartupFiles.INITIALIZED_PODS).stream()
         .flatMap(String::lines)
         .toList();
   }

@@ -21,7 +21,7 @@ public final class LocalPvcs {
 
   /** Returns the pods' PVCs that the user allows to be deleted. */
   static List<Pvc> of(ObservedCluster observed, Collection<String> pods) {
-    List<String> classes = observed.resource().spec().storage().classesDeletedOnRestart();
+    List<String> classes = observed.spec().storage().classesDeletedOnRestart();
     return classes.isEmpty()
         ? List.of()
         : ClusterPvcs.of(observed).all().stream()

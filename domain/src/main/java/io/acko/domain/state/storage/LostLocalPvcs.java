@@ -42,9 +42,7 @@ public final class LostLocalPvcs {
 
   private static boolean isOutOfReach(ObservedCluster observed, Pvc pvc) {
     return pvc.volumeName()
-        .flatMap(
-            volume ->
-                Optional.ofNullable(observed.kubernetes().unwatched().volumeNodes().get(volume)))
+        .flatMap(volume -> Optional.ofNullable(observed.unwatched().volumeNodes().get(volume)))
         .flatMap(Reading::known)
         .filter(Set::isEmpty)
         .isPresent();

@@ -55,12 +55,7 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   public boolean isCascadeDeleted(ClusterSpec spec) {
     return volumeIn(spec)
         .map(Volume::cascadeDelete)
-        .orElseGet(
-            () ->
-                object
-                    .body()
-                    .text("metadata", "annotations", ObjectNames.CASCADE_DELETE)
-                    .equals(Optional.of("true")));
+        .orElseGet(() -> object.annotation(ObjectNames.CASCADE_DELETE).equals(Optional.of("true")));
   }
 
   /** Returns its storage class; the empty string if it has none. */

@@ -30,14 +30,14 @@ public record RevertedStorage(String namespace, String problem) {
 
   /** Returns the namespaces for which a rack's ConfigMap must not change to the spec. */
   public static Stream<RevertedStorage> find(ObservedCluster observed, DisruptionState state) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);
     return spec.racks().stream().flatMap(rack -> inRack(observed, state, applied, rack));
   }
 
   private static Stream<RevertedStorage> inRack(
       ObservedCluster observed, DisruptionState state, ClusterSpec applied, Rack rack) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     Rack before = applied.rack(rack.id()).orElse(rack);
     List<String> validated =
         List.of(ServerConfig.of(spec, rack).hash(), ServerConfig.of(applied, before).hash());
@@ -48,7 +48,7 @@ public record RevertedStorage(String namespace, String problem) {
                 observed.pod(name).filter(pod -> validated.contains(pod.runningHash())).isEmpty())
         .flatMap(
             pod ->
-                NamespaceStorage.of(spec, rack, observed.resource().names()).stream()
+                NamespaceStorage.of(spec, rack, observed.names()).stream()
                     .flatMap(
                         desired ->
                             inConfigMap(observed, rack, desired.name())
@@ -112,11 +112,7 @@ public record RevertedStorage(String namespace, String problem) {
   }
 
   private static Stream<ConfBlock> inConfigMap(ObservedCluster observed, Rack rack, String name) {
-    String text =
-        observed
-            .object(observed.resource().names().configMap(rack.id()))
-            .flatMap(map -> map.body().text("data", "aerospike.conf"))
-            .orElse("");
+    String text = observed.configMapEntry(rack.id(), "aerospike.conf").orElse("");
     return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
         ? conf.blocks("namespace").stream().filter(block -> block.label().equals(List.of(name)))
         : Stream.empty();

@@ -31,45 +31,33 @@ public sealed interface VolumeInitState {
   }
 
   /** Returns the annotation value. */
-  String text();
+  default String text() {
+    return switch (this) {
+      case Pending(Task task, String mark) -> task.due + " " + mark;
+      case InProgress(Task task, String mark, Uid pod) ->
+          task.underWay + " " + mark + " " + pod.text();
+      case InUse(Uid pod) -> USED + " " + pod.text();
+      case Unknown _ -> "";
+    };
+  }
 
   /** The first pod with this marker will erase the volume. */
-  record Pending(Task task, String mark) implements VolumeInitState {
-    @Override
-    public String text() {
-      return task.due + " " + mark;
-    }
-  }
+  record Pending(Task task, String mark) implements VolumeInitState {}
 
   /** The pod may be erasing the volume. No server has started on it since it became pending. */
-  record InProgress(Task task, String mark, Uid pod) implements VolumeInitState {
-    @Override
-    public String text() {
-      return task.underWay + " " + mark + " " + pod.text();
-    }
-  }
+  record InProgress(Task task, String mark, Uid pod) implements VolumeInitState {}
 
   /** The pod's server may have written to the volume. */
-  record InUse(Uid pod) implements VolumeInitState {
-    @Override
-    public String text() {
-      return USED + " " + pod.text();
-    }
-  }
+  record InUse(Uid pod) implements VolumeInitState {}
 
   /** The annotation is missing or unreadable, so the volume may hold data. */
-  record Unknown() implements VolumeInitState {
-    @Override
-    public String text() {
-      return "";
-    }
-  }
+  record Unknown() implements VolumeInitState {}
 
   /** The annotation prefix of {@link InUse}. */
   String USED = "used";
 
   static VolumeInitState of(ObservedObject pvc) {
-    return read(pvc.body().text("metadata", "annotations", ObjectNames.VOLUME_STATE).orElse(""));
+    return read(pvc.annotation(ObjectNames.VOLUME_STATE).orElse(""));
   }
 
   /** Parses an annotation value. */

@@ -3,7 +3,6 @@ package io.acko.domain.state.topology;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -22,18 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Resolves the access addresses and ports that the operator passes to a pod. */
-public final class AccessAddressResolver {
+public record AccessAddressResolver(ObservedCluster observed) {
   /** An IP address or host name. It is written to aerospike.conf, so nothing else is accepted. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.:-]{1,253}");
 
   /** Keeps the ConfigMap below its size limit of 1 MiB. */
   private static final int MAX_NODES = 1000;
-
-  private final ObservedCluster observed;
-
-  public AccessAddressResolver(ObservedCluster observed) {
-    this.observed = observed;
-  }
 
   /**
    * Returns the placeholder values as space-separated {@code NAME=value} pairs; unknown if any of
@@ -83,7 +76,6 @@ public final class AccessAddressResolver {
             .map(one -> one.type() + ":" + one.origin())
             .collect(Collectors.joining(" ", "# ", "\n"));
     return observed
-        .kubernetes()
         .unwatched()
         .nodeAddresses()
         .known()
@@ -91,8 +83,7 @@ public final class AccessAddressResolver {
         .or(
             () ->
                 observed
-                    .object(observed.resource().names().configMap(rack))
-                    .flatMap(map -> map.body().text("data", StartupFiles.NODE_ADDRESSES))
+                    .configMapEntry(rack, StartupFiles.NODE_ADDRESSES)
                     .filter(text -> text.startsWith(header)))
         .orElse(header);
   }
@@ -146,7 +137,7 @@ public final class AccessAddressResolver {
   }
 
   private List<AccessAddressSource> sources(int id) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     List<Rack> racks = RemovedRacks.withDesired(observed);
     return racks.stream()
         .filter(rack -> rack.id() == id)
@@ -179,7 +170,7 @@ public final class AccessAddressResolver {
     return service(pod)
         .flatMap(
             body ->
-                body.map("status").map("loadBalancer").list("ingress").maps().stream()
+                body.objects("status", "loadBalancer", "ingress")
                     .flatMap(one -> Stream.of(one.text("ip"), one.text("hostname")))
                     .flatMap(Optional::stream)
                     .findFirst()
@@ -192,9 +183,9 @@ public final class AccessAddressResolver {
     return service(pod)
         .flatMap(
             body ->
-                body.map("spec").list("ports").maps().stream()
-                    .filter(port -> port.text("name").equals(Optional.of("service")))
-                    .flatMap(port -> port.get("nodePort").flatMap(JsonValue::asInteger).stream())
+                body.objects("spec", "ports")
+                    .filter(port -> port.has("name", "service"))
+                    .flatMap(port -> port.integer("nodePort").stream())
                     .findFirst()
                     .<Reading<Integer>>map(Reading.Known::new)
                     .orElseGet(() -> unknown(pod, "has no node port yet")));

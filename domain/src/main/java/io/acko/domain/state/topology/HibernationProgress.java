@@ -32,9 +32,7 @@ public final class HibernationProgress {
   private static boolean areRemainingPodsRecorded(ObservedCluster observed) {
     SortedMap<String, Uid> recorded =
         observed
-            .resource()
-            .status()
-            .operatorState()
+            .storedState()
             .hibernation()
             .map(HibernationState::memberPods)
             .orElse(Collections.emptySortedMap());

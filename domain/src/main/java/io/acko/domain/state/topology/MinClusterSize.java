@@ -21,9 +21,7 @@ public final class MinClusterSize {
   /** Returns the required cluster size; 0 if no hibernated pod is missing. */
   public static int of(ObservedCluster observed) {
     return observed
-        .resource()
-        .status()
-        .operatorState()
+        .storedState()
         .hibernation()
         .filter(hibernation -> !missing(observed, hibernation).isEmpty())
         .map(hibernation -> hibernation.memberPods().size())

@@ -69,7 +69,6 @@ public final class OperationProgress {
       PersistedOperatorState operatorState, ObservedCluster observed, Instant now) {
     return operatorState.withOperation(
         observed
-            .resource()
             .spec()
             .operation()
             .map(
@@ -172,13 +171,13 @@ public final class OperationProgress {
   }
 
   private boolean isDesired(String name) {
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     return IntStream.range(0, spec.racks().size())
         .anyMatch(i -> isOf(spec.racks().get(i).id(), spec.rackSizes().get(i), name));
   }
 
   private boolean isOf(int rack, int size, String name) {
-    ObjectNames names = observed.resource().names();
+    ObjectNames names = observed.names();
     String prefix = names.statefulSet(rack).name() + "-";
     return name.startsWith(prefix)
         && JsonValue.of(name.substring(prefix.length()))

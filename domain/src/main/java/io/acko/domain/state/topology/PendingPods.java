@@ -138,9 +138,7 @@ public final class PendingPods {
   private Optional<Problem> hung(ObservedPod pod) {
     boolean hasServed =
         observed
-            .resource()
-            .status()
-            .operatorState()
+            .storedState()
             .disruption()
             .lastStable()
             .map(stable -> stable.storage().containers().get(pod.name()))
@@ -214,7 +212,7 @@ public final class PendingPods {
         .filter(_ -> pod.server() == ServerContainerState.UNKNOWN)
         .flatMap(
             node ->
-                Optional.ofNullable(observed.kubernetes().unwatched().nodeHealth().get(node))
+                Optional.ofNullable(observed.unwatched().nodeHealth().get(node))
                     .flatMap(health -> health.unknownReason())
                     .map(
                         why ->
@@ -317,7 +315,7 @@ public final class PendingPods {
   }
 
   private Optional<ObservedObject> podWithSameName(String pod) {
-    return observed.kubernetes().unwatched().of(new ObjectRef(ObjectKind.POD, pod))
+    return observed.unwatched().of(new ObjectRef(ObjectKind.POD, pod))
             instanceof ObjectLookup.Found(ObservedObject found)
         ? Optional.of(found)
         : Optional.empty();
@@ -391,14 +389,13 @@ public final class PendingPods {
   }
 
   private Stream<ObservedEvent> events(Uid object) {
-    return observed.kubernetes().unwatched().events().getOrDefault(object, List.of()).stream();
+    return observed.unwatched().events().getOrDefault(object, List.of()).stream();
   }
 
   private String initialization(ObservedPod pod) {
     boolean mustReachMember =
         observed
-            .object(observed.resource().names().configMap(pod.rack()))
-            .flatMap(map -> map.body().text("data", StartupFiles.MEMBERS))
+            .configMapEntry(pod.rack(), StartupFiles.MEMBERS)
             .filter(members -> !members.contains(pod.name() + "."))
             .isPresent();
     return mustReachMember

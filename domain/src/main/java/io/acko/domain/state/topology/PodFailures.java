@@ -23,7 +23,7 @@ public final class PodFailures {
     return pod.containers()
         .problem()
         .filter(problem -> problem.reason().kind() == FailureKind.PERMANENT && !pod.terminating())
-        .filter(_ -> hasRevision(pod, observed.resource().spec()) && !hasRun(observed, pod))
+        .filter(_ -> hasRevision(pod, observed.spec()) && !hasRun(observed, pod))
         .map(
             problem ->
                 new Failure.PodFailed(
@@ -33,11 +33,10 @@ public final class PodFailures {
   /** Returns whether a pod opened the breaker, and its desired revision has since started. */
   public static boolean hasRecovered(ObservedCluster observed) {
     return observed
-        .resource()
         .status()
         .problem(Category.BREAKER_OPEN)
         .flatMap(problem -> observed.pod(problem.subject()))
-        .filter(pod -> hasRevision(pod, observed.resource().spec()) && hasRun(observed, pod))
+        .filter(pod -> hasRevision(pod, observed.spec()) && hasRun(observed, pod))
         .isPresent();
   }
 

@@ -41,13 +41,13 @@ public enum PodProfile {
   public static PodProfile of(ObservedCluster observed, Rack rack) {
     PodProfile recorded =
         observed
-            .object(observed.resource().names().statefulSet(rack.id()))
+            .object(observed.names().statefulSet(rack.id()))
             .map(PodProfile::on)
             .orElseGet(() -> inherited(observed));
     if (recorded == LEGACY) {
       return LEGACY;
     }
-    ClusterSpec spec = observed.resource().spec();
+    ClusterSpec spec = observed.spec();
     return spec.pod()
         .runsAsNonRoot(spec.pod().serverSecurityContext())
         .map(nonRoot -> nonRoot ? NON_ROOT : ROOT)
@@ -56,7 +56,7 @@ public enum PodProfile {
 
   /** Returns the profile that a StatefulSet or a PVC records. */
   public static PodProfile on(ObservedObject object) {
-    String text = object.body().text("metadata", "annotations", ObjectNames.POD_PROFILE).orElse("");
+    String text = object.annotation(ObjectNames.POD_PROFILE).orElse("");
     return Arrays.stream(values()).filter(one -> one.text.equals(text)).findFirst().orElse(LEGACY);
   }
 

@@ -10,7 +10,6 @@ import io.acko.domain.status.RestartReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -73,7 +72,7 @@ public record PodRevisionComparison(
       return desired;
     }
     return observed
-        .object(observed.resource().names().configMap(set.id()))
+        .object(observed.names().configMap(set.id()))
         .map(file -> ConfigHash.in(file.body().map("data")))
         .map(file -> ConfigHash.of(desired.configHash(), file))
         .filter(pod.revision().configHash()::equals)
@@ -83,16 +82,10 @@ public record PodRevisionComparison(
 
   /** A request for a refill changes the pod template too, but is not an upgrade of the operator. */
   private static boolean refills(RackStatefulSet set) {
-    return set
-        .object()
+    return set.object()
         .body()
-        .map("spec")
-        .map("template")
-        .map("spec")
-        .list("initContainers")
-        .maps()
-        .stream()
-        .anyMatch(one -> one.text("name").equals(Optional.of(ObjectNames.REFILL_CONTAINER)));
+        .objects("spec", "template", "spec", "initContainers")
+        .anyMatch(one -> one.has("name", ObjectNames.REFILL_CONTAINER));
   }
 
   private static boolean hasImageOfSpec(

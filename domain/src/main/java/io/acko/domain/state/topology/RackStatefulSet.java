@@ -10,9 +10,9 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.status.HibernationState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -73,11 +73,7 @@ public record RackStatefulSet(
   }
 
   private static List<String> named(String set, int count) {
-    List<String> names = new ArrayList<>();
-    for (int ordinal = 0; ordinal < count; ordinal++) {
-      names.add(set + "-" + ordinal);
-    }
-    return List.copyOf(names);
+    return IntStream.range(0, count).mapToObj(ordinal -> set + "-" + ordinal).toList();
   }
 
   /** Returns the number of pods including hibernated ones, whose PVCs are still in use. */
@@ -92,7 +88,9 @@ public record RackStatefulSet(
 
   /** Returns the names of its PVC templates. */
   public Stream<String> pvcTemplateNames() {
-    return object.body().map("spec").list("volumeClaimTemplates").maps().stream()
+    return object
+        .body()
+        .objects("spec", "volumeClaimTemplates")
         .flatMap(template -> template.text("metadata", "name").stream());
   }
 
@@ -111,12 +109,8 @@ public record RackStatefulSet(
     JsonObject hashes =
         object.body().map("spec").map("template").map("metadata").map("annotations");
     Rack settings = spec.rack(id).orElseGet(() -> Rack.withDefaults(id));
-    return hashes
-            .text(ObjectNames.CONFIG_HASH)
-            .equals(Optional.of(ServerConfig.of(spec, settings).hash()))
-        && hashes
-            .text(ObjectNames.POD_SPEC_HASH)
-            .equals(Optional.of(PodSpecHash.digest(spec, settings)));
+    return hashes.has(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, settings).hash())
+        && hashes.has(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, settings));
   }
 
   /** Returns whether its controller has observed its latest generation. */

@@ -25,10 +25,9 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
   }
 
   public static RackTopology of(ObservedCluster observed) {
-    ClusterSpec spec = observed.resource().spec();
-    ObjectNames names = observed.resource().names();
-    Optional<HibernationState> hibernation =
-        observed.resource().status().operatorState().hibernation();
+    ClusterSpec spec = observed.spec();
+    ObjectNames names = observed.names();
+    Optional<HibernationState> hibernation = observed.storedState().hibernation();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       if (object.ref().kind() == ObjectKind.STATEFUL_SET && observed.resource().manages(object)) {

@@ -25,8 +25,7 @@ public final class RemovedRacks {
 
   /** Returns the racks of the spec, followed by the removed ones. */
   public static List<Rack> withDesired(ObservedCluster observed) {
-    return Stream.concat(observed.resource().spec().racks().stream(), of(observed).stream())
-        .toList();
+    return Stream.concat(observed.spec().racks().stream(), of(observed).stream()).toList();
   }
 
   /** A rack that was never applied gets the default settings. */

@@ -9,7 +9,6 @@ import java.util.Properties;
 final class AnnotationPrinter {
   private static final String PREFIX = "acko.io/";
   private static final String PREFLIGHT_PREFIX = "preflight." + PREFIX;
-  private static final int COLUMN = 9;
 
   private AnnotationPrinter() {}
 
@@ -20,10 +19,8 @@ final class AnnotationPrinter {
     if (entry.length < 2) {
       return false;
     }
-    writer.line(key);
-    writer.line("  " + entry[0]);
-    writer.blank();
-    writer.entry("  ", "meaning", COLUMN, entry[1]);
+    writer.title(key, entry[0]);
+    writer.entry("meaning", entry[1]);
     return true;
   }
 

@@ -7,26 +7,19 @@ import java.util.List;
 
 /** Prints the description of a CRD field. */
 record FieldPrinter(String kind, SchemaFieldList fields, CrdField field) {
-  private static final int COLUMN = 9;
-
   void print(TextWriter writer) {
-    writer.line(field.path());
-    writer.line("  a field of " + kind);
-    writer.blank();
+    writer.title(field.path(), "a field of " + kind);
     writer.text("  ", field.description());
     writer.blank();
-    writer.entry("  ", "type", COLUMN, field.type() + (field.required() ? ", required" : ""));
-    field.defaultValue().ifPresent(value -> writer.entry("  ", "default", COLUMN, value));
+    writer.entry("type", field.type() + (field.required() ? ", required" : ""));
+    field.defaultValue().ifPresent(value -> writer.entry("default", value));
     if (!field.allowedValues().isEmpty()) {
-      writer.entry("  ", "one of", COLUMN, String.join(", ", field.allowedValues()));
+      writer.entry("one of", String.join(", ", field.allowedValues()));
     }
-    field.limits().ifPresent(limits -> writer.entry("  ", "limits", COLUMN, limits));
+    field.limits().ifPresent(limits -> writer.entry("limits", limits));
     boolean mixed = fields.effects(field).size() > 1;
     writer.entry(
-        "  ",
-        "on change",
-        COLUMN,
-        mixed ? "depends on the field, see below" : field.effect().description());
+        "on change", mixed ? "depends on the field, see below" : field.effect().description());
     List<CrdField> inside = fields.children(field);
     if (!inside.isEmpty()) {
       writer.blank();

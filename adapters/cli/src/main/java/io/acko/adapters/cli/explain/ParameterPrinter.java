@@ -17,8 +17,6 @@ import java.util.Optional;
 
 /** Prints the description of an Aerospike parameter, grouping server versions that agree. */
 final class ParameterPrinter {
-  private static final int COLUMN = 9;
-
   private final ParameterIndex names;
   private final String context;
   private final String name;
@@ -40,12 +38,10 @@ final class ParameterPrinter {
         .forEach(
             (facts, versions) -> {
               writer.blank();
-              writer.entry("  ", "versions", COLUMN, versions(versions));
+              writer.entry("versions", versions(versions));
               facts.ifPresentOrElse(
                   parameter -> print(writer, parameter),
-                  () ->
-                      writer.entry(
-                          "  ", "", COLUMN, "not supported; the server does not start with it"));
+                  () -> writer.entry("", "not supported; the server does not start with it"));
             });
   }
 
@@ -70,12 +66,12 @@ final class ParameterPrinter {
   private static void print(TextWriter writer, ConfigParameter parameter) {
     String value = parameter.type().fix().replaceFirst("^(?i:write|use|specify) ", "");
     String unit = parameter.type() instanceof ValueType.Seconds ? "" : unit(parameter.unit());
-    writer.entry("  ", "value", COLUMN, value + unit);
-    writer.entry("  ", "default", COLUMN, fallback(parameter));
-    writer.entry("  ", "on change", COLUMN, change(parameter));
-    parameter.since().ifPresent(since -> writer.entry("  ", "since", COLUMN, since.text()));
+    writer.entry("value", value + unit);
+    writer.entry("default", fallback(parameter));
+    writer.entry("on change", change(parameter));
+    parameter.since().ifPresent(since -> writer.entry("since", since.text()));
     for (String note : notes(parameter)) {
-      writer.entry("  ", "note", COLUMN, note);
+      writer.entry("note", note);
     }
   }
 

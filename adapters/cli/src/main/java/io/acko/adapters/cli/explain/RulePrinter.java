@@ -8,8 +8,6 @@ import java.util.List;
 
 /** Prints the description of a validation rule. */
 final class RulePrinter {
-  private static final int COLUMN = 9;
-
   private RulePrinter() {}
 
   /** Prints every rule with this ID. Returns false if there is none. */
@@ -33,16 +31,12 @@ final class RulePrinter {
   }
 
   private static void print(ValidationRule rule, TextWriter writer) {
-    writer.line(rule.id());
-    writer.line("  a validation rule");
-    writer.blank();
-    writer.entry("  ", "field", COLUMN, rule.path());
-    writer.entry("  ", "message", COLUMN, readable(rule.text().message()));
-    writer.entry("  ", "fix", COLUMN, readable(rule.text().fix()));
+    writer.title(rule.id(), "a validation rule");
+    writer.entry("field", rule.path());
+    writer.entry("message", readable(rule.text().message()));
+    writer.entry("fix", readable(rule.text().fix()));
     writer.entry(
-        "  ",
         "severity",
-        COLUMN,
         switch (rule.severity()) {
           case ERROR ->
               "error: the webhook rejects the change; without the webhook, reconciliation stops";

@@ -40,8 +40,7 @@ record SectionPrinter(ParameterIndex names, ConfigSectionDefinition section) {
   private void inside(TextWriter writer, String title, String context) {
     List<String> inside = names.inside(context);
     if (!inside.isEmpty()) {
-      writer.blank();
-      writer.line("  " + title);
+      writer.section("  " + title);
       writer.text("    ", String.join(", ", inside).replace(" {}", "\u00a0{}"));
     }
   }

@@ -19,8 +19,6 @@ import java.util.TreeMap;
  * files.
  */
 final class StatusGlossary {
-  private static final int COLUMN = 9;
-
   private final Properties meanings = new Properties();
   private final SortedMap<String, String> kinds = new TreeMap<>();
 
@@ -81,11 +79,9 @@ final class StatusGlossary {
     if (kind.isEmpty()) {
       return false;
     }
-    writer.line(word);
-    writer.line("  " + kind);
-    writer.blank();
-    writer.entry("  ", "meaning", COLUMN, meaning(word));
-    writer.entry("  ", "fix", COLUMN, fix(word));
+    writer.title(word, kind);
+    writer.entry("meaning", meaning(word));
+    writer.entry("fix", fix(word));
     return true;
   }
 

@@ -29,7 +29,6 @@ import java.util.stream.Collectors;
 
 /** Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks. */
 public final class PlanPrinter {
-  private static final int COLUMN = 9;
   private static final int PATHS = 4;
 
   private final ChangePreview preview;
@@ -58,18 +57,16 @@ public final class PlanPrinter {
 
   public void print(TextWriter writer) {
     writer.line("plan for " + preview.key() + " " + where + "; nothing is applied");
-    writer.entry("  ", "observed", COLUMN, seen());
+    writer.entry("observed", seen());
     differences(writer);
-    writer.blank();
-    writer.line("next reconcile");
+    writer.section("next reconcile");
     decision(writer, preview.next());
     preview
         .then()
         .filter(then -> !isIdle(then) && !keepsWaiting(then))
         .ifPresent(
             then -> {
-              writer.blank();
-              writer.line("following reconcile");
+              writer.section("following reconcile");
               decision(writer, then);
             });
     new PodImpactPrinter(preview).print(writer);
@@ -270,16 +267,14 @@ public final class PlanPrinter {
     risks(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
     risks(writer, ChangeRisk.Type.DELETED_RECORDS, "COULD BRING DELETED RECORDS BACK");
     if (!risks(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA")) {
-      writer.blank();
-      writer.line("no risk of data loss found");
+      writer.section("no risk of data loss found");
     }
   }
 
   private boolean risks(TextWriter writer, ChangeRisk.Type type, String heading) {
     List<ChangeRisk> found = preview.risks().stream().filter(risk -> risk.type() == type).toList();
     if (!found.isEmpty()) {
-      writer.blank();
-      writer.line(heading);
+      writer.section(heading);
       found.forEach(risk -> writer.item("  !  ", risk.where() + ": " + risk.what()));
     }
     return !found.isEmpty();

@@ -18,8 +18,7 @@ import java.util.Map;
 record PodImpactPrinter(ChangePreview preview) {
 
   void print(TextWriter writer) {
-    writer.blank();
-    writer.line("effect on pods");
+    writer.section("effect on pods");
     Map<List<String>, List<String>> groups = new LinkedHashMap<>();
     for (PodImpact pod : preview.pods()) {
       List<String> what = new ArrayList<>(List.of(label(pod.action())));
@@ -39,8 +38,7 @@ record PodImpactPrinter(ChangePreview preview) {
   }
 
   private void configuration(TextWriter writer, ConfigChangeImpact impact) {
-    writer.blank();
-    writer.line(
+    writer.section(
         "configuration of rack " + impact.rack() + " (" + String.join(" ", impact.pods()) + ")");
     impact
         .change()

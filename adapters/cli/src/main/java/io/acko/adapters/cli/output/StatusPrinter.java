@@ -31,7 +31,6 @@ import java.util.stream.Stream;
  * that only ACKO or a newer version of this operator defines.
  */
 public final class StatusPrinter {
-  private static final int LABEL_WIDTH = 9;
   private static final int MAX_EVENTS = 8;
   private static final int HASH_LENGTH = 8;
   private static final int NARROW_COLUMNS = 5;
@@ -320,7 +319,7 @@ public final class StatusPrinter {
   /** Prints a labeled line, unless the text is empty. */
   private static void entry(TextWriter out, String label, String text) {
     if (!text.isEmpty()) {
-      out.entry("  ", label, LABEL_WIDTH, text);
+      out.entry(label, text);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.acko.adapters.cli.output;
 
 import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.adapters.ui.file.ValidationResult.Problem;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
@@ -32,12 +32,11 @@ public final class ValidationPrinter {
     if (!skipped.isEmpty()) {
       writer.line("skipped: " + String.join(", ", skipped));
     }
-    writer.blank();
-    writer.line(summary());
+    writer.section(summary());
     writer.flush();
   }
 
-  private static void print(TextWriter writer, ValidationResult result, Problem remark) {
+  private static void print(TextWriter writer, ValidationResult result, ValidationFinding remark) {
     writer.line(
         result.resource().location(remark.path())
             + "  "

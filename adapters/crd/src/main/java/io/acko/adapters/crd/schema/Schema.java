@@ -111,7 +111,7 @@ record Schema(JsonObject node) {
   }
 
   private boolean isTrue(String flag) {
-    return node.text(flag).equals(Optional.of("true"));
+    return node.has(flag, "true");
   }
 
   private static Schema read(JsonValue value) {

@@ -2,6 +2,8 @@ package io.acko.adapters.crd.schema;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.aerospike.parameter.NameSuggestions;
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
@@ -26,14 +28,15 @@ public final class SchemaValidator {
   private static final Set<String> COMMON_FIELDS = Set.of("apiVersion", "kind", METADATA);
 
   private final Schema root;
-  private final List<SchemaViolation> found = new ArrayList<>();
+  private final List<ValidationFinding> found = new ArrayList<>();
 
   private SchemaValidator(Schema root) {
     this.root = root;
   }
 
   /** Returns all violations, in field order. */
-  public static List<SchemaViolation> of(CustomResourceDefinitions definition, JsonObject object) {
+  public static List<ValidationFinding> of(
+      CustomResourceDefinitions definition, JsonObject object) {
     SchemaValidator check = new SchemaValidator(Schema.of(definition));
     // The API server ignores the status of an applied object, and ACKO may have written it.
     JsonObject own = object.without("status");
@@ -43,6 +46,11 @@ public final class SchemaValidator {
     object.get(METADATA).ifPresent(metadata -> check.value(METADATA, Schema.METADATA, metadata));
     check.map("", check.root, own);
     return List.copyOf(check.found);
+  }
+
+  /** Returns the finding for a field that violates the schema. */
+  public static ValidationFinding violation(String path, String value, String message, String fix) {
+    return new ValidationFinding("schema", Severity.ERROR, path, value, message, fix);
   }
 
   private void value(String path, Schema schema, JsonValue value) {
@@ -73,7 +81,7 @@ public final class SchemaValidator {
                         () -> unknown(path, schema, name, value)));
     for (String name : schema.required()) {
       if (map.get(name).filter(value -> !(value instanceof JsonNull)).isEmpty()) {
-        found.add(new SchemaViolation(child(path, name), "", "is missing", "add it"));
+        found.add(violation(child(path, name), "", "is missing", "add it"));
       }
     }
   }
@@ -116,7 +124,7 @@ public final class SchemaValidator {
   }
 
   private void add(String path, JsonValue value, String message, String fix) {
-    found.add(new SchemaViolation(path, value.asText().orElse(""), message, fix));
+    found.add(violation(path, value.asText().orElse(""), message, fix));
   }
 
   private static String child(String path, String name) {

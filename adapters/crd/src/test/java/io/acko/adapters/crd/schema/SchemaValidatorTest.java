@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class SchemaValidatorTest {
           """)
   void reportsWhatTheApiServerWouldReject(String yaml, String path) throws InvalidYamlException {
     assertThat(violations(yaml))
-        .extracting(SchemaViolation::path)
+        .extracting(ValidationFinding::path)
         .isEqualTo(path == null ? List.of() : List.of(path));
   }
 
@@ -61,7 +62,7 @@ class SchemaValidatorTest {
         .contains("use one of")
         .contains("blkdiscard");
     assertThat(violations("spec: {size: 9}").getFirst())
-        .isEqualTo(new SchemaViolation("spec.size", "9", "is 9", "use an integer, 0 to 8"));
+        .isEqualTo(SchemaValidator.violation("spec.size", "9", "is 9", "use an integer, 0 to 8"));
     assertThat(violations("spec: {size: '3'}").getFirst().fix()).isEqualTo("remove the quotes");
   }
 
@@ -101,7 +102,7 @@ class SchemaValidatorTest {
   @Test
   void validatesMetadata() throws InvalidYamlException {
     assertThat(violations("spec: {}\nmetadata: {name: a, labels: {a: 1}, lables: {a: b}}"))
-        .extracting(SchemaViolation::path)
+        .extracting(ValidationFinding::path)
         .containsExactly("metadata.labels.a", "metadata.lables");
   }
 
@@ -114,7 +115,7 @@ class SchemaValidatorTest {
     assertThat(completed("spec: {size: 1}").at("spec", "aerospikeNetworkPolicy")).isEmpty();
   }
 
-  private static List<SchemaViolation> violations(String yaml) throws InvalidYamlException {
+  private static List<ValidationFinding> violations(String yaml) throws InvalidYamlException {
     return SchemaValidator.of(CustomResourceDefinitions.CLUSTERS, object(yaml));
   }
 

@@ -47,7 +47,7 @@ public final class LoggingListener implements ReconcileListener {
     line.log(message(report, summary));
     if (report.statusOutcome().filter(StepOutcome.Done.class::isInstance).isPresent()
         && report.decision().isPresent()) {
-      ClusterStatus before = report.decision().get().observed().resource().status();
+      ClusterStatus before = report.decision().get().observed().status();
       report
           .result()
           .flatMap(ReconcileResult::status)

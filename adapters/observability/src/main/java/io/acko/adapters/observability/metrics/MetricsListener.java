@@ -76,7 +76,7 @@ public final class MetricsListener implements ReconcileListener {
     series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(state));
     series.set(Metric.BREAKER_ACTIVE, key, state instanceof BreakerOpenState ? 1 : 0);
     series.set(Metric.LAST_RECONCILE_ATTEMPT, key, (double) decision.at().getEpochSecond());
-    series.set(Metric.DESIRED_PODS, key, decision.observed().resource().spec().size());
+    series.set(Metric.DESIRED_PODS, key, decision.observed().spec().size());
     if (decision.mode() instanceof ReconcileMode.Deleting) {
       // The status of a cluster that is being deleted is usually not written.
       series.set(Metric.PHASE, key, StatusGauges.number(ClusterPhase.DELETING));

@@ -48,7 +48,7 @@ public final class BreakerTransitions {
 
   private static void collect(
       ReconcileDecision decision, CircuitBreakerState end, List<Transition> transitions) {
-    CircuitBreakerState begin = decision.observed().resource().status().breaker().state();
+    CircuitBreakerState begin = decision.observed().status().breaker().state();
     CircuitBreakerState permitted = decision.breaker().state();
     if (!name(begin).equals(name(permitted))) {
       transitions.add(new Transition(name(begin), name(permitted), permitCause(decision)));

@@ -4,9 +4,7 @@ import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.schema.SchemaValidator;
-import io.acko.adapters.crd.schema.SchemaViolation;
 import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.ui.file.ValidationResult.Problem;
 import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
@@ -29,7 +27,6 @@ import java.util.TreeMap;
  */
 public final class OfflineValidator {
   private static final String API_VERSION = "acko.io/v1alpha1";
-  private static final String SCHEMA = "schema";
 
   private final Map<String, JsonObject> templates = new TreeMap<>();
   private final AdmitResource admission;
@@ -58,26 +55,26 @@ public final class OfflineValidator {
    */
   public ValidationResult validate(
       ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
-    List<Problem> problems = new ArrayList<>(basics(given));
+    List<ValidationFinding> problems = new ArrayList<>(basics(given));
     AdmissionRequest request = request(given, kind, before);
     AdmissionResult result = admission.validate(request);
     if (result instanceof AdmissionResult.Denied denied) {
-      add(denied.findings(), true, problems);
+      problems.addAll(denied.findings());
     }
-    add(result.warnings(), false, problems);
-    List<SchemaViolation> stored =
+    problems.addAll(result.warnings());
+    List<ValidationFinding> stored =
         before.map(object -> SchemaValidator.of(definition(kind), object)).orElse(List.of());
-    for (SchemaViolation violation : SchemaValidator.of(definition(kind), given.object())) {
+    for (ValidationFinding violation : SchemaValidator.of(definition(kind), given.object())) {
       // A warning replaces a violation only if the stored object has that violation too.
       boolean reported =
           problems.stream()
               .filter(problem -> problem.path().equals(violation.path()))
               .anyMatch(problem -> problem.isError() || stored.contains(violation));
       if (!reported) {
-        problems.add(toProblem(violation));
+        problems.add(violation);
       }
     }
-    problems.sort(Comparator.comparingInt(toProblem -> given.lines().of(toProblem.path())));
+    problems.sort(Comparator.comparingInt(problem -> given.lines().of(problem.path())));
     return new ValidationResult(given, problems);
   }
 
@@ -127,13 +124,11 @@ public final class OfflineValidator {
     };
   }
 
-  private static List<Problem> basics(ParsedResource given) {
-    List<Problem> problems = new ArrayList<>();
+  private static List<ValidationFinding> basics(ParsedResource given) {
+    List<ValidationFinding> problems = new ArrayList<>();
     if (!given.apiVersion().equals(API_VERSION)) {
       problems.add(
-          new Problem(
-              true,
-              SCHEMA,
+          SchemaValidator.violation(
               "apiVersion",
               given.apiVersion(),
               "is " + given.apiVersion() + ", which is not served",
@@ -143,31 +138,17 @@ public final class OfflineValidator {
         !given.name().isEmpty() || given.object().text("metadata", "generateName").isPresent();
     if (!named) {
       problems.add(
-          new Problem(true, SCHEMA, "metadata.name", "", "is missing", "set metadata.name"));
+          SchemaValidator.violation("metadata.name", "", "is missing", "set metadata.name"));
     }
     String namespace = given.namespace();
     if (!namespace.isEmpty() && !NamespaceNames.isValid(namespace)) {
       problems.add(
-          new Problem(
-              true,
-              SCHEMA,
+          SchemaValidator.violation(
               "metadata.namespace",
               namespace,
               NamespaceNames.errorMessage(namespace),
               NamespaceNames.ADVICE));
     }
     return problems;
-  }
-
-  private static void add(List<ValidationFinding> findings, boolean error, List<Problem> problems) {
-    findings.forEach(
-        one ->
-            problems.add(
-                new Problem(error, one.rule(), one.path(), one.value(), one.message(), one.fix())));
-  }
-
-  private static Problem toProblem(SchemaViolation violation) {
-    return new Problem(
-        true, SCHEMA, violation.path(), violation.value(), violation.message(), violation.fix());
   }
 }

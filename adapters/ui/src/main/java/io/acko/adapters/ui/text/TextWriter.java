@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /** Writes text for a terminal of a fixed width. Long texts wrap with a hanging indent. */
 public final class TextWriter {
   private static final int MIN_WIDTH = 24;
+  private static final int LABEL_WIDTH = 9;
 
   /** A word, or a command from the colon before it to the end of its clause. */
   private static final Pattern UNBREAKABLE =
@@ -42,6 +43,24 @@ public final class TextWriter {
   /** Prints a label, padded to {@code column} characters, and a wrapped text. */
   public void entry(String indent, String word, int column, String text) {
     item(indent + pad(word, column) + " ", text);
+  }
+
+  /** Prints an indented label and a wrapped text, aligned with the other entries. */
+  public void entry(String label, String text) {
+    entry("  ", label, LABEL_WIDTH, text);
+  }
+
+  /** Prints a name and what it is, followed by a blank line. */
+  public void title(String name, String kind) {
+    line(name);
+    line("  " + kind);
+    blank();
+  }
+
+  /** Prints a blank line and a heading. */
+  public void section(String heading) {
+    blank();
+    line(heading);
   }
 
   /** Prints an indented, wrapped text. */

@@ -3,8 +3,8 @@ package io.acko.adapters.simulation.scenario.script.file;
 import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.scenario.script.ScriptAction;
-import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
@@ -143,7 +143,7 @@ final class SpecHistory {
   }
 
   private void evaluate(ParsedResource given, Optional<JsonObject> before) {
-    for (ValidationResult.Problem problem : clusters.validate(given, before).problems()) {
+    for (ValidationFinding problem : clusters.validate(given, before).problems()) {
       if (problem.isError() && webhook) {
         errors.add(
             given.location(problem.path())
