@@ -6,7 +6,6 @@ import io.acko.domain.disruption.PlannedRefills;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
@@ -19,40 +18,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Determines the effect of a change on each pod by comparing the current and desired manifests. */
-public final class PodImpactAnalyzer {
-  private final ObservedCluster observed;
-  private final ClusterSpec desired;
-  private final ObjectNames names;
-  private final RenderedManifests before;
-  private final RenderedManifests after;
-  private final List<ConfigChangeImpact> configuration;
-  private final Optional<OperationState> operation;
-
-  /**
-   * Creates the analyzer.
-   *
-   * @param observed the cluster with its stored spec
-   * @param before the stored spec as this operator version renders it, so that an operator upgrade
-   *     does not count as a spec change
-   * @param after the rendered desired spec
-   * @param operation the on-demand operation in the desired spec
-   */
-  public PodImpactAnalyzer(
-      ObservedCluster observed,
-      ClusterSpec desired,
-      RenderedManifests before,
-      RenderedManifests after,
-      List<ConfigChangeImpact> configuration,
-      Optional<OperationState> operation) {
-    this.observed = observed;
-    this.desired = desired;
-    this.names = observed.names();
-    this.before = before;
-    this.after = after;
-    this.configuration = configuration;
-    this.operation = operation;
-  }
+/**
+ * Determines the effect of a change on each pod by comparing the current and desired manifests.
+ *
+ * @param observed the cluster with its stored spec
+ * @param before the stored spec as this operator version renders it, so that an operator upgrade
+ *     does not count as a spec change
+ * @param after the rendered desired spec
+ * @param operation the on-demand operation in the desired spec
+ */
+public record PodImpactAnalyzer(
+    ObservedCluster observed,
+    ClusterSpec desired,
+    RenderedManifests before,
+    RenderedManifests after,
+    List<ConfigChangeImpact> configuration,
+    Optional<OperationState> operation) {
 
   /** Returns the impact on every desired pod, followed by the pods that are removed. */
   public List<PodImpact> all() {
@@ -72,7 +53,7 @@ public final class PodImpactAnalyzer {
     for (int i = 0; i < desired.racks().size(); i++) {
       Rack rack = desired.racks().get(i);
       for (int ordinal = 0; ordinal < desired.rackSizes().get(i); ordinal++) {
-        String name = names.pod(rack.id(), ordinal);
+        String name = observed.names().pod(rack.id(), ordinal);
         ObservedPod pod = existing.remove(name);
         all.add(
             pod == null ? new PodImpact(name, PodImpact.Action.CREATE, List.of()) : of(pod, rack));
@@ -92,7 +73,7 @@ public final class PodImpactAnalyzer {
 
   private PodImpact of(ObservedPod pod, Rack rack) {
     List<String> why =
-        new ArrayList<>(template(pod, names.statefulSet(rack.id())).stream().toList());
+        new ArrayList<>(template(pod, observed.names().statefulSet(rack.id())).stream().toList());
     operation
         .filter(run -> run.isPending(pod.name(), pod.uid()))
         .ifPresent(run -> why.add("operation " + run.id() + " requests a restart"));
@@ -108,9 +89,9 @@ public final class PodImpactAnalyzer {
             ? PodImpact.Action.RESTART
             : config.map(PodImpactAnalyzer::action).orElse(PodImpact.Action.UNCHANGED);
     if (action == PodImpact.Action.RESTART
-        && PlannedRefills.isRequested(desired, names, operation, pod)) {
+        && PlannedRefills.isRequested(desired, observed.names(), operation, pod)) {
       why.add(
-          DeletedRecords.withoutSpareNode(desired, names).findAny().isEmpty()
+          DeletedRecords.withoutSpareNode(desired, observed.names()).findAny().isEmpty()
               ? "it returns empty and is refilled from the other replicas"
               : "it is refilled only if data loss is allowed, and otherwise keeps its storage");
     }

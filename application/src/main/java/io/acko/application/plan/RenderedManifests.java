@@ -92,10 +92,8 @@ public record RenderedManifests(
   }
 
   public static Optional<String> podSpecHash(JsonObject statefulSet) {
-    return statefulSet
-        .map("spec")
-        .map("template")
-        .text("metadata", "annotations", ObjectNames.POD_SPEC_HASH);
+    return statefulSet.text(
+        "spec", "template", "metadata", "annotations", ObjectNames.POD_SPEC_HASH);
   }
 
   /** Returns a newly created resource without a status. */

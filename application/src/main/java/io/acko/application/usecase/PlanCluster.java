@@ -14,6 +14,7 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.reconcile.ReconcileTimeouts;
 import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
@@ -25,7 +26,6 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -34,8 +34,6 @@ import java.util.stream.Stream;
 
 /** Use case: previews the effect of a spec on a cluster, without changing anything. */
 public final class PlanCluster {
-  /** The timeout for all Aerospike nodes together. */
-  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
   private final ReconcilePlanner planner;
   private final TemplateResolvingObserver clusters;
@@ -164,14 +162,17 @@ public final class PlanCluster {
     List<AerospikeEndpoint> nodes = planner.nodesToQuery(cluster);
     return nodes.isEmpty()
         ? cluster
-        : withRuntimeConfig(cluster.withNodes(infoReader.read(nodes, NODE_TIMEOUT)));
+        : withRuntimeConfig(
+            cluster.withNodes(infoReader.read(nodes, ReconcileTimeouts.NODE_REQUEST)));
   }
 
   private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {
     return planner
         .runtimeConfigQuery(cluster)
         .map(
-            query -> cluster.withSettings(RuntimeConfigReader.read(commander, query, NODE_TIMEOUT)))
+            query ->
+                cluster.withSettings(
+                    RuntimeConfigReader.read(commander, query, ReconcileTimeouts.NODE_REQUEST)))
         .orElse(cluster);
   }
 

@@ -2,6 +2,7 @@ package io.acko.bootstrap.config;
 
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.domain.admission.rules.KubernetesNameFormat;
 import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -20,14 +21,6 @@ import java.util.regex.Pattern;
 record SettingReader(Map<Setting, String> given) {
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,5})h)?(?:(\\d{1,6})m)?(?:(\\d{1,7})s)?(?:(\\d{1,9})ms)?");
-
-  private static final Pattern NAME = Pattern.compile("[a-z](?:[a-z0-9-]*[a-z0-9])?");
-
-  private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?");
-
-  private static final Pattern OBJECT =
-      Pattern.compile("[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*");
-  private static final int LONGEST_OBJECT = 253;
 
   Optional<String> text(Setting setting) {
     String value = given.getOrDefault(setting, setting.defaultValue()).strip();
@@ -61,7 +54,7 @@ record SettingReader(Map<Setting, String> given) {
   }
 
   private static String namespace(Setting setting, String value) {
-    if (NAMESPACE.matcher(value).matches()) {
+    if (KubernetesNameFormat.LABEL.matches(value)) {
       return value;
     }
     throw invalid(
@@ -117,7 +110,7 @@ record SettingReader(Map<Setting, String> given) {
   /** Reads a prefix for Kubernetes object names. */
   String name(Setting setting, int longest) {
     String value = required(setting);
-    if (value.length() <= longest && NAME.matcher(value).matches()) {
+    if (value.length() <= longest && KubernetesNameFormat.SERVICE_NAME.matches(value)) {
       return value;
     }
     throw invalid(
@@ -129,7 +122,7 @@ record SettingReader(Map<Setting, String> given) {
   /** Reads a Kubernetes object name, which may contain dots. */
   String object(Setting setting) {
     String value = required(setting);
-    if (value.length() <= LONGEST_OBJECT && OBJECT.matcher(value).matches()) {
+    if (KubernetesNameFormat.OBJECT_NAME.matches(value)) {
       return value;
     }
     throw invalid(setting, value, "a name of lowercase letters, digits, dashes and dots");

@@ -6,6 +6,7 @@ import io.acko.domain.failure.FailureReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -47,7 +48,7 @@ public record BreakerClosedState(
   public CircuitBreakerDecision permit(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     // A later time can only have been written with a wrong clock.
-    Instant latest = at.plus(max(config.backoff().cap(), PLAUSIBLE_BACKOFF));
+    Instant latest = at.plus(Collections.max(List.of(config.backoff().cap(), PLAUSIBLE_BACKOFF)));
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
       return new CircuitBreakerDecision.Proceed(
           CircuitBreakerTransition.to(breaker.withState(withoutBackoff())));
@@ -103,9 +104,5 @@ public record BreakerClosedState(
     return isNewReason
         ? CircuitBreakerTransition.to(after, new CircuitBreakerEvent.Failed(failure, count, next))
         : CircuitBreakerTransition.to(after);
-  }
-
-  private static Duration max(Duration one, Duration other) {
-    return one.compareTo(other) >= 0 ? one : other;
   }
 }

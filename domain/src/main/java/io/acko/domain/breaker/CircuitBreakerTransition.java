@@ -8,7 +8,7 @@ public record CircuitBreakerTransition(CircuitBreaker next, List<CircuitBreakerE
     events = List.copyOf(events);
   }
 
-  static CircuitBreakerTransition to(CircuitBreaker next, CircuitBreakerEvent... events) {
+  public static CircuitBreakerTransition to(CircuitBreaker next, CircuitBreakerEvent... events) {
     return new CircuitBreakerTransition(next, List.of(events));
   }
 }

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,13 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
       values[at++] = entry.getValue();
     }
     return new ImmutableSortedMap<>(keys, values);
+  }
+
+  /** Copies a map with each value converted. */
+  public static <A, B> SortedMap<String, B> mapValues(Map<String, A> map, Function<A, B> convert) {
+    SortedMap<String, B> converted = new TreeMap<>();
+    map.forEach((key, value) -> converted.put(key, convert.apply(value)));
+    return copyOf(converted);
   }
 
   ImmutableSortedMap<K, V> with(K key, V value) {

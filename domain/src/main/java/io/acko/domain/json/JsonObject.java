@@ -39,9 +39,7 @@ public final class JsonObject implements JsonValue {
 
   /** Creates an object from a string map, such as labels. */
   public static JsonObject ofTexts(Map<String, String> texts) {
-    TreeMap<String, JsonValue> entries = new TreeMap<>();
-    texts.forEach((key, text) -> entries.put(key, new JsonString(text)));
-    return new JsonObject(entries);
+    return new JsonObject(ImmutableSortedMap.mapValues(texts, JsonString::new));
   }
 
   /** Returns a new builder. */

@@ -17,6 +17,11 @@ public final class JsonPrinter {
     return out.toString();
   }
 
+  /** Returns a scalar without quotes, and anything else as JSON. */
+  public static String display(JsonValue value) {
+    return value.asText().orElseGet(() -> print(value));
+  }
+
   private static void append(StringBuilder out, JsonValue value) {
     switch (value) {
       case JsonObject map -> appendMap(out, map);

@@ -89,8 +89,7 @@ final class ExporterSidecar {
     List<JsonObject> user = monitoring.env().maps();
     user.forEach(variable -> variable.text("name").ifPresent(defaults::remove));
     List<JsonValue> all = new ArrayList<>();
-    defaults.forEach(
-        (name, value) -> all.add(JsonObject.of("name", name).with("value", JsonValue.of(value))));
+    defaults.forEach((name, value) -> all.add(ManifestFragments.env(name, value)));
     all.addAll(user);
     return JsonArray.of(all);
   }

@@ -51,6 +51,10 @@ public final class ManifestFragments {
     return JsonObject.of("command", strings(command));
   }
 
+  static JsonObject env(String name, String value) {
+    return named(name, "value", JsonValue.of(value));
+  }
+
   public static JsonObject envFromField(String name, String fieldPath) {
     return named(
         name, "valueFrom", JsonObject.of("fieldRef", JsonObject.of("fieldPath", fieldPath)));

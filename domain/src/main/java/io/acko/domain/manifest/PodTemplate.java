@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import static io.acko.domain.manifest.ManifestFragments.container;
 import static io.acko.domain.manifest.ManifestFragments.containerPort;
+import static io.acko.domain.manifest.ManifestFragments.env;
 import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
@@ -218,10 +219,6 @@ public record PodTemplate(
         .put("volumeMounts", layout.initMounts())
         .putUnlessEmpty("volumeDevices", layout.initDevices())
         .build();
-  }
-
-  private static JsonObject env(String name, String value) {
-    return JsonObject.build().put("name", name).put("value", value).build();
   }
 
   private JsonObjectBuilder volumeScript(String name, String task) {

@@ -71,21 +71,21 @@ record VolumeLayout(
       volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, "addresses", field));
     }
     if (gated) {
-      JsonObject field =
-          annotationRef(ObjectNames.READINESS_GATE_STATE).with("apiVersion", JsonValue.of("v1"));
-      volumes.add(downwardApiVolume(GATE_VOLUME, "state", field));
+      volumes.add(annotationVolume(GATE_VOLUME, "state", ObjectNames.READINESS_GATE_STATE));
     }
     if (mark.isPresent()) {
-      JsonObject field =
-          annotationRef(ObjectNames.VOLUME_INIT_COMMAND).with("apiVersion", JsonValue.of("v1"));
-      volumes.add(downwardApiVolume(COMMAND_VOLUME, "order", field));
+      volumes.add(annotationVolume(COMMAND_VOLUME, "order", ObjectNames.VOLUME_INIT_COMMAND));
     }
     if (refills) {
-      JsonObject field =
-          annotationRef(ObjectNames.REFILL_COMMAND).with("apiVersion", JsonValue.of("v1"));
-      volumes.add(downwardApiVolume(ObjectNames.REFILL_CONTAINER, "command", field));
+      volumes.add(
+          annotationVolume(ObjectNames.REFILL_CONTAINER, "command", ObjectNames.REFILL_COMMAND));
     }
     return JsonArray.of(volumes);
+  }
+
+  private static JsonObject annotationVolume(String name, String file, String annotation) {
+    JsonObject field = annotationRef(annotation).with("apiVersion", JsonValue.of("v1"));
+    return downwardApiVolume(name, file, field);
   }
 
   /** The mounts of the user's volumes in the server container. */

@@ -9,6 +9,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
@@ -124,6 +125,18 @@ public record ClusterResource(
   /** Returns the spec and the last applied one. During a change, pods run with either. */
   public Stream<ClusterSpec> desiredAndAppliedSpecs() {
     return Stream.concat(Stream.of(spec), appliedSpec().stream());
+  }
+
+  /** Returns the objects for the Prometheus Operator that a spec asks for. */
+  public List<ObjectRef> monitoringObjects(ClusterSpec desired) {
+    List<ObjectRef> refs = new ArrayList<>();
+    if (desired.monitoring().isScraped()) {
+      refs.add(names().serviceMonitor());
+    }
+    if (desired.monitoring().hasAlerts()) {
+      refs.add(names().prometheusRule());
+    }
+    return refs;
   }
 
   /** Returns {@code spec.lifecycle}, which a template cannot set. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The observed versions of the objects that a disruption depends on: the AerospikeCluster with its
@@ -28,24 +29,17 @@ public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all
     TreeMap<ObjectRef, ResourceVersion> all = new TreeMap<>();
     ClusterResource resource = view.resource();
     all.put(new ObjectNames(resource.key()).self(), resource.version());
-    view.objects()
-        .forEach(
-            (ref, object) -> {
-              if (ref.kind() == ObjectKind.STATEFUL_SET
-                  || ref.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM) {
-                all.put(ref, object.version());
-              }
-            });
+    Stream.of(ObjectKind.STATEFUL_SET, ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .flatMap(view::objects)
+        .forEach(object -> all.put(object.ref(), object.version()));
     view.pods().forEach(pod -> all.put(pod.ref(), pod.version()));
     return new ObservedResourceVersions(all);
   }
 
   /** Returns the first object that has a different version, or exists on only one side. */
   public Optional<ObjectRef> firstDifference(ObservedResourceVersions other) {
-    TreeMap<ObjectRef, ResourceVersion> either = new TreeMap<>(all);
-    either.putAll(other.all);
-    return either.keySet().stream()
+    return Stream.concat(all.keySet().stream(), other.all.keySet().stream())
         .filter(ref -> !Objects.equals(all.get(ref), other.all.get(ref)))
-        .findFirst();
+        .min(ObjectRef::compareTo);
   }
 }

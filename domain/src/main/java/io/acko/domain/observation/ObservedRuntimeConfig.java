@@ -4,7 +4,6 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The configuration values read from running nodes with {@code get-config}.
@@ -17,9 +16,7 @@ public record ObservedRuntimeConfig(SortedMap<String, SortedMap<String, Reading<
       new ObservedRuntimeConfig(Collections.emptySortedMap());
 
   public ObservedRuntimeConfig {
-    TreeMap<String, SortedMap<String, Reading<String>>> copy = new TreeMap<>();
-    byPod.forEach((pod, settings) -> copy.put(pod, ImmutableSortedMap.copyOf(settings)));
-    byPod = Collections.unmodifiableSortedMap(copy);
+    byPod = ImmutableSortedMap.mapValues(byPod, ImmutableSortedMap::copyOf);
   }
 
   /** Returns a node's value; unknown if it was not queried. */

@@ -168,7 +168,7 @@ public final class StatusBackup {
     return new OperationState(
         request.id(),
         request.kind(),
-        copy.text("phase").flatMap(OperationState.Stage::of).orElse(OperationState.Stage.ERROR),
+        copy.choice("phase", OperationState.Stage.values()).orElse(OperationState.Stage.ERROR),
         pending,
         new TreeSet<>(copy.list("completedPods").texts()),
         new TreeSet<>(copy.list("failedPods").texts()),

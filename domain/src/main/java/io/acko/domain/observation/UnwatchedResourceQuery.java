@@ -3,7 +3,6 @@ package io.acko.domain.observation;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The resources without an informer that a reconcile must read directly.
@@ -108,32 +106,18 @@ public record UnwatchedResourceQuery(
   }
 
   private static SortedSet<ObjectRef> forPrometheus(ClusterResource resource) {
-    List<MonitoringSettings> settings =
-        Stream.concat(
-                Stream.of(resource.spec().monitoring()),
-                resource.appliedSpec().stream().map(ClusterSpec::monitoring))
-            .toList();
+
     TreeSet<ObjectRef> refs = new TreeSet<>();
     if (resource.status().milestones().hasMonitoringObjects()) {
       refs.add(resource.names().serviceMonitor());
       refs.add(resource.names().prometheusRule());
     }
-    if (settings.stream().anyMatch(MonitoringSettings::isScraped)) {
-      refs.add(resource.names().serviceMonitor());
-    }
-    if (settings.stream().anyMatch(MonitoringSettings::hasAlerts)) {
-      refs.add(resource.names().prometheusRule());
-    }
+    resource.desiredAndAppliedSpecs().map(resource::monitoringObjects).forEach(refs::addAll);
     return refs;
   }
 
   /** Returns whether there is nothing to read. */
   public boolean isEmpty() {
-    return objects.isEmpty()
-        && !listNodes
-        && volumes.isEmpty()
-        && eventsOf.isEmpty()
-        && healthOf.isEmpty()
-        && !nodeAddresses;
+    return equals(NOTHING);
   }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.policy;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.DisruptionProgress;
+import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.SafetyContext;
@@ -143,6 +144,11 @@ public record ReconcileContext(
   /** Returns whether the cluster is known to be stable. */
   public boolean isStable() {
     return DisruptionGuard.checkStable(safety) instanceof SafetyResult.Safe;
+  }
+
+  /** Returns whether a disruption would pass all safety checks now. */
+  public boolean isSafe(DisruptionRequest request) {
+    return DisruptionGuard.check(safety, request) instanceof SafetyResult.Safe;
   }
 
   /**

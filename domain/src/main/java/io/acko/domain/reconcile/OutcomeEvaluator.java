@@ -250,7 +250,7 @@ final class OutcomeEvaluator {
         ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig);
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
-          unchanged(breaker);
+          CircuitBreakerTransition.to(breaker);
       case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, config);
       case ReconcileMode.Active(List<WaitReason> waits) -> {
         List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
@@ -259,7 +259,7 @@ final class OutcomeEvaluator {
           yield afterFailedWrite(decision, outcomes, failure.get(), config, now);
         }
         if (decision.plan().postponed().stream().anyMatch(WriteRetry::hasFailed)) {
-          yield unchanged(breaker);
+          yield CircuitBreakerTransition.to(breaker);
         }
         // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
         // open for as long as the wait lasts. A preflight is short, and decides the trial.
@@ -271,7 +271,7 @@ final class OutcomeEvaluator {
                     && waits.stream().noneMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING));
         yield succeeded && !StepOutcomes.hasConflict(counted)
             ? breaker.succeeded()
-            : unchanged(breaker);
+            : CircuitBreakerTransition.to(breaker);
       }
     };
   }
@@ -291,14 +291,10 @@ final class OutcomeEvaluator {
       return breaker.failed(failure, now, config);
     }
     if (backoffEnd(breaker, decision.at()).isPresent()) {
-      return unchanged(breaker);
+      return CircuitBreakerTransition.to(breaker);
     }
     boolean staysClosed = decision.plan().hasIndependentWork(outcomes);
     return breaker.failed(failure, now, staysClosed ? config.withoutThreshold() : config);
-  }
-
-  private static CircuitBreakerTransition unchanged(CircuitBreaker breaker) {
-    return new CircuitBreakerTransition(breaker, List.of());
   }
 
   private static List<ClusterEvent> events(

@@ -95,8 +95,7 @@ public final class ReconcilePlanner {
     ReconcileInputHash input = input(resource, operatorVersion);
     WriteRetries retries = earlier.applicableTo(resource, input);
     ReconcileContext context = new ReconcileContext(observed, now, delays, cache);
-    CircuitBreakerTransition unchanged =
-        new CircuitBreakerTransition(resource.status().breaker(), List.of());
+    CircuitBreakerTransition unchanged = CircuitBreakerTransition.to(resource.status().breaker());
     if (resource.deleting()) {
       PlanBuilder results = evaluate(Mode.DELETING, context, context, retries);
       ReconcileMode mode = new ReconcileMode.Deleting(results.waits());

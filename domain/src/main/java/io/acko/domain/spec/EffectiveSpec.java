@@ -122,11 +122,7 @@ public final class EffectiveSpec {
     return all;
   }
 
-  /**
-   * Applies ACKO's defaults to {@code spec.monitoring}.
-   *
-   * <p>Returns the section with its defaults; unchanged if monitoring is disabled.
-   */
+  /** Applies ACKO's defaults to {@code spec.monitoring}, unless monitoring is disabled. */
   private static JsonObject withMonitoringDefaults(JsonObject monitoring) {
     if (!monitoring.isTrue("enabled")) {
       return monitoring;

@@ -271,11 +271,6 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
     return pods;
   }
 
-  /** Returns the DNS name of a pod. */
-  public String podAddress(int rack, int ordinal) {
-    return podAddress(pod(rack, ordinal));
-  }
-
   /**
    * Returns the DNS name of a pod. It omits the cluster domain, so it resolves with any domain
    * (B102).

@@ -4,9 +4,7 @@ import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A dynamic configuration change, tracked until every Aerospike node has reported the new values or
@@ -44,9 +42,7 @@ public record DynamicConfigRollout(
   public DynamicConfigRollout {
     pods = ImmutableSortedMap.copyOf(pods);
     desiredHashes = ImmutableSortedMap.copyOf(desiredHashes);
-    TreeMap<String, SortedMap<String, String>> copy = new TreeMap<>();
-    previousValues.forEach((pod, values) -> copy.put(pod, ImmutableSortedMap.copyOf(values)));
-    previousValues = Collections.unmodifiableSortedMap(copy);
+    previousValues = ImmutableSortedMap.mapValues(previousValues, ImmutableSortedMap::copyOf);
     rejected = ImmutableSortedMap.copyOf(rejected);
   }
 

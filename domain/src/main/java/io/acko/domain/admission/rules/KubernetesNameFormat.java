@@ -3,7 +3,7 @@ package io.acko.domain.admission.rules;
 import java.util.regex.Pattern;
 
 /** The formats that Kubernetes and Prometheus require for names and values. */
-enum KubernetesNameFormat {
+public enum KubernetesNameFormat {
   /** The name of a container, volume or pod (RFC 1123 label). */
   LABEL("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", 63),
   /** The name of a Service, which must start with a letter (RFC 1035 label). */
@@ -48,11 +48,11 @@ enum KubernetesNameFormat {
   }
 
   /** Returns whether the text has this format. */
-  boolean matches(String text) {
+  public boolean matches(String text) {
     return text.length() <= maxLength && pattern.matcher(text).matches();
   }
 
-  boolean rejects(String text) {
+  public boolean rejects(String text) {
     return !matches(text);
   }
 }

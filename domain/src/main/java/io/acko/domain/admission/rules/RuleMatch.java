@@ -19,7 +19,7 @@ public record RuleMatch(String path, String value, List<String> arguments) {
 
   /** Reports an invalid value, which becomes the first message argument. */
   public static RuleMatch of(String path, JsonValue value, Object... more) {
-    String text = value.asText().orElseGet(() -> JsonPrinter.print(value));
+    String text = JsonPrinter.display(value);
     List<String> words = new ArrayList<>(List.of(text));
     words.addAll(texts(more));
     return new RuleMatch(path, text, words);

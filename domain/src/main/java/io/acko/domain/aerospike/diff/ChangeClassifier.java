@@ -117,9 +117,8 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
   }
 
   /**
-   * Builds the {@code set-config} command for a parameter (8.1.2).
-   *
-   * <p>Returns the command; empty if the value or a name contains a separator of the info protocol.
+   * Builds the {@code set-config} command for a parameter (8.1.2); empty if the value or a name
+   * contains a separator of the info protocol.
    */
   private static Optional<SetConfigCommand> command(ParameterKey key, String value) {
     return commandPrefix(key.section())

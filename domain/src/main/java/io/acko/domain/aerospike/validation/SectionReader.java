@@ -14,21 +14,10 @@ import java.util.List;
  * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
  * type}. A named section is a list of maps with {@code name}, or has its name in the key.
  */
-final class SectionReader {
+record SectionReader(
+    ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
   private static final String NAME = "name";
   private static final int MAX_PATH_LENGTH = 1000;
-
-  private final ConfigStanzaReader reader;
-  private final ConfigValueReader values;
-  private final ParameterTable table;
-  private final List<ValidationFinding> findings;
-
-  SectionReader(ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
-    this.reader = reader;
-    this.values = new ConfigValueReader(table, findings);
-    this.table = table;
-    this.findings = findings;
-  }
 
   List<ParsedConfigSection> read(
       ConfigLocation location,
@@ -40,7 +29,8 @@ final class SectionReader {
       findings.add(ConfigSyntaxRules.ENTERPRISE_SECTION.finding(path, section.name()));
       return List.of();
     }
-    if (!values.isSupported(path, section.name(), section.since())) {
+    if (!new ConfigValueReader(table, findings)
+        .isSupported(path, section.name(), section.since())) {
       return List.of();
     }
     if (location.context().isEmpty() && section.name().equals("logging")) {

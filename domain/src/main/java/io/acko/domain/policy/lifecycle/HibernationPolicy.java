@@ -81,7 +81,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
       case PolicyResult.Apply apply when written -> apply;
       case PolicyResult.Apply _ ->
           new PolicyResult.Wait(
-              hibernating("All pods are about to stop", Optional.of(SOON)),
+              new WaitReason(Reason.HIBERNATING, "All pods are about to stop", Optional.of(SOON)),
               Optional.of(context.operatorState().withHibernation(Optional.of(hibernation))));
       case PolicyResult.Wait wait -> wait;
       case PolicyResult.InSync inSync -> inSync;
@@ -126,9 +126,8 @@ public final class HibernationPolicy implements ReconcilePolicy {
     List<String> left = context.observed().pods().stream().map(ObservedPod::name).toList();
     return left.isEmpty()
         ? new PolicyResult.InSync()
-        : new PolicyResult.Wait(
-            hibernating(
-                "Waiting for pods to terminate: " + String.join(", ", left), Optional.empty()));
+        : PolicyResult.waitFor(
+            Reason.HIBERNATING, "Waiting for pods to terminate: " + String.join(", ", left));
   }
 
   private static List<WriteStep> toZero(ReconcileContext context) {
@@ -136,9 +135,5 @@ public final class HibernationPolicy implements ReconcilePolicy {
         .filter(set -> set.replicas() > 0)
         .map(set -> set.scaleTo(0, "the cluster is hibernating"))
         .toList();
-  }
-
-  private static WaitReason hibernating(String what, Optional<Duration> recheck) {
-    return new WaitReason(Reason.HIBERNATING, what, recheck);
   }
 }

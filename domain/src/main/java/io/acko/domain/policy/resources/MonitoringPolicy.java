@@ -26,12 +26,9 @@ public final class MonitoringPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     // The desired state is unknown without the template.
-    return context.resource().template() instanceof TemplateResolution.Unavailable
-        ? new PolicyResult.InSync()
-        : reconcile(context);
-  }
-
-  private static PolicyResult reconcile(ReconcileContext context) {
+    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
+      return new PolicyResult.InSync();
+    }
     MonitoringSettings monitoring = context.spec().monitoring();
     ObjectNames names = context.names();
     List<WriteStep> steps = new ArrayList<>();

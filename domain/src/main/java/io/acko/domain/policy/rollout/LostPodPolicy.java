@@ -1,9 +1,7 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.LostPodVolumes;
-import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WritePrecondition;
@@ -27,15 +25,10 @@ public final class LostPodPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     return LostPodChecks.candidates(context.observed(), context.operatorState()).stream()
-        .filter(outage -> isSafe(context, outage))
+        .filter(outage -> context.isSafe(LostPodChecks.request(outage)))
         .findFirst()
         .map(outage -> replace(context, outage))
         .orElseGet(PolicyResult.InSync::new);
-  }
-
-  private static boolean isSafe(ReconcileContext context, NodeOutage outage) {
-    return DisruptionGuard.check(context.safety(), LostPodChecks.request(outage))
-        instanceof SafetyResult.Safe;
   }
 
   /**

@@ -1,7 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.SafetyResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
@@ -26,7 +24,7 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
         .filter(set -> set.surplus() > 0)
         .filter(set -> goesFirst(context.observed(), set))
         // Later policies may have to clear the blocker, so they must not wait for it.
-        .filter(set -> isSafe(context, set))
+        .filter(set -> context.isSafe(LastPodRemoval.request(set)))
         .findFirst()
         .map(set -> LastPodRemoval.remove(context, set))
         .orElseGet(PolicyResult.InSync::new);
@@ -43,10 +41,5 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
                 .skip(set.target())
                 .flatMap(name -> observed.pod(name).stream())
                 .anyMatch(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode()));
-  }
-
-  private static boolean isSafe(ReconcileContext context, RackStatefulSet set) {
-    return DisruptionGuard.check(context.safety(), LastPodRemoval.request(set))
-        instanceof SafetyResult.Safe;
   }
 }

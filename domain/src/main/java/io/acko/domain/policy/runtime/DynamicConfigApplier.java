@@ -1,5 +1,7 @@
 package io.acko.domain.policy.runtime;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.plan.WaitReason;
@@ -33,15 +35,14 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
     if (SetConfigSteps.differing(context, plan.targets()).isEmpty()) {
       return PolicyResult.of(recordHashes());
     }
-    SortedMap<String, Uid> servers = new TreeMap<>();
-    plan.targets().forEach((pod, target) -> servers.put(pod, target.pod().uid()));
+
     return recordRollout(
         new DynamicConfigRollout(
             plan.changeHash(),
             DynamicConfigRollout.Stage.APPLYING,
             0,
-            servers,
-            hashes(),
+            mapValues(plan.targets(), target -> target.pod().uid()),
+            mapValues(plan.targets(), Target::configHash),
             readings(),
             new TreeMap<>(),
             context.now().truncatedTo(ChronoUnit.MILLIS)));
@@ -66,10 +67,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
 
   private boolean coversAllTargets(DynamicConfigRollout rollout) {
     return plan.targets().values().stream()
-        .allMatch(
-            target ->
-                Optional.of(target.pod().uid())
-                    .equals(Optional.ofNullable(rollout.pods().get(target.pod().name()))));
+        .allMatch(target -> target.pod().uid().equals(rollout.pods().get(target.pod().name())));
   }
 
   /** Adds the nodes that have restarted meanwhile with the previous configuration file. */
@@ -94,7 +92,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
             rollout.stage(),
             rollout.attempts(),
             servers,
-            hashes(),
+            mapValues(plan.targets(), Target::configHash),
             before,
             rollout.rejected(),
             rollout.startTime()));
@@ -115,7 +113,8 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
         (pod, target) -> {
           List<AdminCommand> commands =
               target.settings().stream()
-                  .filter(setting -> !SetConfigSteps.has(context, pod, setting, setting.value()))
+                  .filter(
+                      setting -> !SetConfigSteps.reading(context, pod, setting).is(setting.value()))
                   .flatMap(setting -> setting.commands().stream())
                   .toList();
           SetConfigSteps.step(context, pod, commands).ifPresent(steps::add);
@@ -147,19 +146,12 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
         .toList();
   }
 
-  private SortedMap<String, String> hashes() {
-    SortedMap<String, String> hashes = new TreeMap<>();
-    plan.targets().forEach((pod, target) -> hashes.put(pod, target.configHash()));
-    return hashes;
-  }
-
   private SortedMap<String, SortedMap<String, String>> readings() {
     SortedMap<String, SortedMap<String, String>> all = new TreeMap<>();
     for (Map.Entry<String, Target> target : plan.targets().entrySet()) {
       SortedMap<String, String> values = new TreeMap<>();
       for (DynamicSetting setting : target.getValue().settings()) {
-        Reading<String> reading =
-            context.observed().aerospike().settings().of(target.getKey(), setting.commandPrefix());
+        Reading<String> reading = SetConfigSteps.reading(context, target.getKey(), setting);
         reading.known().ifPresent(value -> values.put(setting.commandPrefix(), value));
       }
       all.put(target.getKey(), values);

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -29,8 +30,9 @@ final class SetConfigSteps {
 
   private SetConfigSteps() {}
 
-  static boolean has(ReconcileContext context, String pod, DynamicSetting setting, String value) {
-    return context.observed().aerospike().settings().of(pod, setting.commandPrefix()).is(value);
+  /** Returns the value that a node has reported. */
+  static Reading<String> reading(ReconcileContext context, String pod, DynamicSetting setting) {
+    return context.observed().aerospike().settings().of(pod, setting.commandPrefix());
   }
 
   /** Returns the targets that are known to have a value other than the desired one. */
@@ -47,11 +49,7 @@ final class SetConfigSteps {
   }
 
   private static boolean differs(ReconcileContext context, String pod, DynamicSetting setting) {
-    return context
-        .observed()
-        .aerospike()
-        .settings()
-        .of(pod, setting.commandPrefix())
+    return reading(context, pod, setting)
         .known()
         .filter(value -> !value.equals(setting.value()))
         .isPresent();
@@ -87,11 +85,7 @@ final class SetConfigSteps {
     return target.getValue().settings().stream()
         .flatMap(
             setting ->
-                context
-                    .observed()
-                    .aerospike()
-                    .settings()
-                    .of(target.getKey(), setting.commandPrefix())
+                reading(context, target.getKey(), setting)
                     .unknownReason()
                     .map(
                         why ->

@@ -128,11 +128,20 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             .toList();
     boolean unknown = counts.isEmpty() || counts.stream().anyMatch(Optional::isEmpty);
     return counts.stream().anyMatch(count -> count.orElse(0L) > 0)
-        || (unknown && appliedSpec(context).filter(spec -> names(spec).contains(name)).isPresent());
+        || (unknown
+            && context
+                .resource()
+                .appliedSpec()
+                .filter(spec -> names(spec).contains(name))
+                .isPresent());
   }
 
   private static Stream<String> moved(ReconcileContext context) {
-    return appliedSpec(context).filter(_ -> context.resource().isHibernatedOrResuming()).stream()
+    return context
+        .resource()
+        .appliedSpec()
+        .filter(_ -> context.resource().isHibernatedOrResuming())
+        .stream()
         .flatMap(
             before ->
                 runsAThirdConfiguration(context, before)
@@ -146,7 +155,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
   private static Stream<String> movedWithOneReplica(ReconcileContext context) {
     ClusterSpec spec = context.spec();
-    return appliedSpec(context).filter(before -> !before.equals(spec)).stream()
+    return context.resource().appliedSpec().filter(before -> !before.equals(spec)).stream()
         .flatMap(
             before ->
                 names(before).stream()
@@ -177,10 +186,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     return context.operatorState().hibernation().isEmpty()
         && context.observed().pods().stream()
             .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
-  }
-
-  private static Optional<ClusterSpec> appliedSpec(ReconcileContext context) {
-    return context.resource().appliedSpec();
   }
 
   private static Set<String> names(ClusterSpec spec) {

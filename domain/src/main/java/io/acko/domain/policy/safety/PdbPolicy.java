@@ -149,9 +149,7 @@ public final class PdbPolicy implements ReconcilePolicy {
     // A higher replication factor protects the data only after it has been applied. The nodes are
     // asked as well, because appliedSpec is not updated by a rollout that did not complete.
     Stream<ReplicationFactors> declared =
-        Stream.concat(
-                Stream.of(spec), observed.status().appliedSpec().map(ClusterSpec::read).stream())
-            .map(ReplicationFactors::of);
+        observed.resource().desiredAndAppliedSpecs().map(ReplicationFactors::of);
     Stream<ReplicationFactors> running =
         observed.servers().stream()
             .flatMap(

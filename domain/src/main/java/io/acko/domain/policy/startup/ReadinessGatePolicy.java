@@ -8,7 +8,6 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,15 +27,11 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    List<ObservedPod> gated =
-        context.observed().pods().stream().filter(pod -> pod.readiness().hasGate()).toList();
-    return gated.isEmpty() ? new PolicyResult.InSync() : updateGates(context, gated);
-  }
 
-  private static PolicyResult updateGates(ReconcileContext context, List<ObservedPod> gated) {
     MajorityCluster majority = MajorityCluster.of(context.observed());
     return PolicyResult.of(
-        gated.stream()
+        context.observed().pods().stream()
+            .filter(pod -> pod.readiness().hasGate())
             .filter(ObservedPod::isServerReady)
             .flatMap(pod -> update(context, majority, pod).stream())
             .toList());

@@ -51,7 +51,7 @@ public final class RefillPolicy implements ReconcilePolicy {
       ReconcileContext context, ObservedPod pod, ObservedRefill container) {
     Optional<Refill> own = refillOf(context.operatorState(), pod);
     if (own.filter(Refill::isUndecided).isPresent()) {
-      return refillOf(context.resource().status().operatorState(), pod)
+      return refillOf(context.observed().storedState(), pod)
           .flatMap(stored -> authorization(context.observed(), stored));
     }
     // An authorization outlasts a lost status, because the init container verifies it.
@@ -67,11 +67,7 @@ public final class RefillPolicy implements ReconcilePolicy {
   }
 
   private static boolean waitsForCommand(ReconcileContext context, ObservedPod pod) {
-    return context
-        .observed()
-        .object(context.names().configMap(pod.rack()))
-        .flatMap(map -> map.body().text("data", StartupFiles.REFILL_DUE))
-        .isPresent();
+    return context.observed().configMapEntry(pod.rack(), StartupFiles.REFILL_DUE).isPresent();
   }
 
   /**

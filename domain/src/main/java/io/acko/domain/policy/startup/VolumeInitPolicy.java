@@ -10,7 +10,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeInitMethod;
@@ -83,13 +82,9 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
       ObservedCluster observed, RackStatefulSet set, List<Pvc> pvcs, ObservedPod pod) {
     List<VolumeInitStateMachine> volumes =
         pvcs.stream().map(pvc -> progress(observed, pvc, pod)).toList();
-    int threads = storage(observed.spec(), set).cleanupThreads();
+    int threads = set.rack().map(observed.spec()::storageOf).orElse(Storage.NONE).cleanupThreads();
     return VolumeInitCommand.next(pod, volumes, threads)
         .map(command -> WriteStep.Annotate.of(pod, ObjectNames.VOLUME_INIT_COMMAND, command));
-  }
-
-  private static Storage storage(ClusterSpec spec, RackStatefulSet set) {
-    return set.rack().map((Rack rack) -> spec.storageOf(rack)).orElse(Storage.NONE);
   }
 
   private static VolumeInitStateMachine progress(

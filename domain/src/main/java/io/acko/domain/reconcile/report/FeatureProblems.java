@@ -56,7 +56,7 @@ final class FeatureProblems {
    */
   static boolean hasMonitoringObjects(StatusInput input) {
     ClusterResource resource = input.observed().resource();
-    return !desiredMonitoring(resource).isEmpty()
+    return !resource.monitoringObjects(resource.spec()).isEmpty()
         || (input.before().milestones().hasMonitoringObjects()
             && Stream.of(resource.names().serviceMonitor(), resource.names().prometheusRule())
                 .map(input.observed().unwatched()::of)
@@ -65,17 +65,6 @@ final class FeatureProblems {
                         lookup instanceof ObjectLookup.Failed
                             || (lookup instanceof ObjectLookup.Found(ObservedObject object)
                                 && resource.manages(object))));
-  }
-
-  private static List<ObjectRef> desiredMonitoring(ClusterResource resource) {
-    List<ObjectRef> refs = new ArrayList<>();
-    if (resource.spec().monitoring().isScraped()) {
-      refs.add(resource.names().serviceMonitor());
-    }
-    if (resource.spec().monitoring().hasAlerts()) {
-      refs.add(resource.names().prometheusRule());
-    }
-    return refs;
   }
 
   private static List<Problem> monitoring(StatusInput input) {
@@ -93,7 +82,7 @@ final class FeatureProblems {
                         .filter(_ -> !(input.mode() instanceof ReconcileMode.Active)));
     return unwritten.isPresent()
         ? List.of(unwritten.get())
-        : desiredMonitoring(input.observed().resource()).stream()
+        : input.observed().resource().monitoringObjects(input.observed().spec()).stream()
             .filter(ref -> input.observed().unwatched().objects().containsKey(ref))
             .flatMap(ref -> lookup(input.observed(), ref).stream())
             .toList();

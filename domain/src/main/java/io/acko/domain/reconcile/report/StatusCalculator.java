@@ -295,10 +295,6 @@ public final class StatusCalculator {
 
   /** A resource is limited to about 1.5 MB, including its spec. */
   private static boolean fits(JsonObject copy) {
-    return length(copy) <= MAX_SPEC_COPY_LENGTH;
-  }
-
-  private static int length(JsonObject copy) {
-    return JsonPrinter.print(copy).length();
+    return JsonPrinter.print(copy).length() <= MAX_SPEC_COPY_LENGTH;
   }
 }

@@ -16,7 +16,9 @@ public final class LocalPvcs {
 
   /** Returns the steps that delete the pods' PVCs of the listed storage classes. */
   public static List<WriteStep> release(ObservedCluster observed, Collection<String> pods) {
-    return of(observed, pods).stream().map(pvc -> remove(pvc, WHY)).toList();
+    return of(observed, pods).stream()
+        .<WriteStep>map(pvc -> WriteStep.Delete.of(pvc.object(), WHY))
+        .toList();
   }
 
   /** Returns the pods' PVCs that the user allows to be deleted. */
@@ -30,9 +32,5 @@ public final class LocalPvcs {
             .filter(pvc -> !pvc.object().terminating())
             .filter(pvc -> classes.contains(pvc.storageClass()))
             .toList();
-  }
-
-  static WriteStep remove(Pvc pvc, String why) {
-    return WriteStep.Delete.of(pvc.object(), why);
   }
 }

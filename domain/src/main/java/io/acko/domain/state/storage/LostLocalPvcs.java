@@ -29,7 +29,9 @@ public final class LostLocalPvcs {
 
   /** Returns the steps that delete the pod's lost PVCs. */
   public static List<WriteStep> release(ObservedCluster observed, ObservedPod pod) {
-    return of(observed, pod).stream().map(pvc -> LocalPvcs.remove(pvc, WHY)).toList();
+    return of(observed, pod).stream()
+        .<WriteStep>map(pvc -> WriteStep.Delete.of(pvc.object(), WHY))
+        .toList();
   }
 
   private static List<Pvc> of(ObservedCluster observed, ObservedPod pod) {

@@ -112,7 +112,7 @@ final class SpecDiffPrinter {
   }
 
   private static String shown(JsonValue value) {
-    String text = value instanceof JsonString(String plain) ? plain : JsonPrinter.print(value);
+    String text = JsonPrinter.display(value);
     return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH - 1) + "…";
   }
 }

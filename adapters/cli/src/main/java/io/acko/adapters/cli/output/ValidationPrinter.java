@@ -7,18 +7,12 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 
-/** Formats validation results as text or JSON. */
-public final class ValidationPrinter {
-  private final List<ValidationResult> all;
-  private final List<String> skipped;
-
-  /**
-   * @param skipped objects of other kinds, as {@code Kind/name}
-   */
-  public ValidationPrinter(List<ValidationResult> all, List<String> skipped) {
-    this.all = List.copyOf(all);
-    this.skipped = List.copyOf(skipped);
-  }
+/**
+ * Formats validation results as text or JSON.
+ *
+ * @param skipped objects of other kinds, as {@code Kind/name}
+ */
+public record ValidationPrinter(List<ValidationResult> all, List<String> skipped) {
 
   /** Prints every finding with its location, in file order. */
   public void print(TextWriter writer) {

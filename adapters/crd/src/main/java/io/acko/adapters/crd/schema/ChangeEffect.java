@@ -1,9 +1,10 @@
 package io.acko.adapters.crd.schema;
 
+import io.acko.domain.json.ApiEnum;
 import java.util.Locale;
 
 /** The effect of changing a field on a running cluster. */
-public enum ChangeEffect {
+public enum ChangeEffect implements ApiEnum {
   LIVE("applied without restarting pods"),
   RESTART("causes a rolling restart, with safety checks before each pod"),
   SIZE("adds pods immediately; removes them one at a time, with safety checks"),
@@ -39,7 +40,8 @@ public enum ChangeEffect {
   }
 
   /** Returns the name used in {@code field-effects.properties}. */
-  String propertyValue() {
+  @Override
+  public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,9 +1,8 @@
 package io.acko.adapters.crd.schema;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.state.topology.PodSpecHash;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -34,7 +33,7 @@ final class FieldEffects {
       }
       key = key.substring(0, end);
     }
-    return effect(ROWS.getString(key))
+    return ApiEnum.parse(ChangeEffect.values(), ROWS.getString(key).strip())
         .orElseThrow(
             () ->
                 new IllegalStateException(
@@ -44,11 +43,5 @@ final class FieldEffects {
   /** Returns the paths listed in the properties file. */
   static SortedSet<String> rows() {
     return new TreeSet<>(ROWS.keySet());
-  }
-
-  private static Optional<ChangeEffect> effect(String word) {
-    return Arrays.stream(ChangeEffect.values())
-        .filter(effect -> effect.propertyValue().equals(word.strip()))
-        .findFirst();
   }
 }

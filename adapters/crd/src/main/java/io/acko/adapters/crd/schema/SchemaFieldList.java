@@ -3,8 +3,6 @@ package io.acko.adapters.crd.schema;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.domain.aerospike.parameter.NameSuggestions;
 import io.acko.domain.json.JsonPrinter;
-import io.acko.domain.json.JsonString;
-import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -109,7 +107,7 @@ public final class SchemaFieldList {
     return new CrdField(
         path,
         type(schema),
-        schema.defaultValue().map(SchemaFieldList::shown),
+        schema.defaultValue().map(JsonPrinter::display),
         schema.allowedValues(),
         ConstraintDescription.of(schema),
         required,
@@ -128,9 +126,5 @@ public final class SchemaFieldList {
 
   private static String plural(String type) {
     return type.startsWith("list") || type.startsWith("map") ? type : type + "s";
-  }
-
-  private static String shown(JsonValue value) {
-    return value instanceof JsonString(String text) ? text : JsonPrinter.print(value);
   }
 }

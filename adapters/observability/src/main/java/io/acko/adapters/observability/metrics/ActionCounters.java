@@ -2,7 +2,6 @@ package io.acko.adapters.observability.metrics;
 
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
@@ -27,9 +26,9 @@ record ActionCounters(ClusterSeries series) {
 
   void count(ReconcileReport report, ReconcileSummary summary) {
     ClusterKey key = report.key();
-    for (StepRun run : report.steps()) {
-      countStep(key, run);
-    }
+    series.count(Metric.COLD_RESTARTS, key, done(report, WriteStep.RestartPod.class));
+    series.count(
+        Metric.DYNAMIC_CONFIG_UPDATES, key, done(report, WriteStep.RecordConfigHash.class));
     if (summary.failure().isPresent()) {
       series.count(Metric.STEP_ERRORS, key, 1, ErrorReasonLabel.of(report).text());
     }
@@ -38,16 +37,11 @@ record ActionCounters(ClusterSeries series) {
     }
   }
 
-  private void countStep(ClusterKey key, StepRun run) {
-
-    if (run.outcome() instanceof StepOutcome.Done) {
-      if (run.step() instanceof WriteStep.RestartPod) {
-        series.count(Metric.COLD_RESTARTS, key, 1);
-      }
-      if (run.step() instanceof WriteStep.RecordConfigHash) {
-        series.count(Metric.DYNAMIC_CONFIG_UPDATES, key, 1);
-      }
-    }
+  private static double done(ReconcileReport report, Class<? extends WriteStep> type) {
+    return (double)
+        report.steps().stream()
+            .filter(run -> run.outcome() instanceof StepOutcome.Done && type.isInstance(run.step()))
+            .count();
   }
 
   /** Whether a scale-down is waiting and no pod was removed. */

@@ -277,10 +277,6 @@ enum Metric {
     return kind;
   }
 
-  Scope scope() {
-    return scope;
-  }
-
   /** Returns the metric name, without the suffixes of a histogram's series. */
   String text() {
     return text;

@@ -3,6 +3,7 @@ package io.acko.adapters.ui.file;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -38,10 +39,10 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
   private static ClusterKey key(ParsedResource given, String namespace) {
     String own = given.namespace();
     String chosen = own.isEmpty() ? namespace : own;
-    if (!NamespaceNames.isValid(chosen)) {
+    Optional<ValidationFinding> invalid = OfflineValidator.namespaceViolation(chosen);
+    if (invalid.isPresent()) {
       String where = own.isEmpty() ? "--namespace" : given.location("metadata.namespace");
-      throw new UsageException(
-          where + ": " + NamespaceNames.errorMessage(chosen) + "; " + NamespaceNames.ADVICE);
+      throw new UsageException(where + ": " + invalid.get().message() + "; " + invalid.get().fix());
     }
     if (given.name().isEmpty()) {
       throw new UsageException(given.location("metadata") + ": metadata.name is required");

@@ -9,6 +9,7 @@ import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.rules.KubernetesNameFormat;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
@@ -141,14 +142,18 @@ public final class OfflineValidator {
           SchemaValidator.violation("metadata.name", "", "is missing", "set metadata.name"));
     }
     String namespace = given.namespace();
-    if (!namespace.isEmpty() && !NamespaceNames.isValid(namespace)) {
-      problems.add(
-          SchemaValidator.violation(
-              "metadata.namespace",
-              namespace,
-              NamespaceNames.errorMessage(namespace),
-              NamespaceNames.ADVICE));
+    if (!namespace.isEmpty()) {
+      namespaceViolation(namespace).ifPresent(problems::add);
     }
     return problems;
+  }
+
+  /** A namespace name is an RFC 1123 label. */
+  static Optional<ValidationFinding> namespaceViolation(String name) {
+    String message = "'" + name + "' is not a valid namespace name";
+    String fix = "use at most 63 lowercase letters, digits and dashes, with no dash at either end";
+    return KubernetesNameFormat.LABEL.matches(name)
+        ? Optional.empty()
+        : Optional.of(SchemaValidator.violation("metadata.namespace", name, message, fix));
   }
 }

@@ -40,14 +40,9 @@ public final class TextWriter {
     out.println();
   }
 
-  /** Prints a label, padded to {@code column} characters, and a wrapped text. */
-  public void entry(String indent, String word, int column, String text) {
-    item(indent + pad(word, column) + " ", text);
-  }
-
   /** Prints an indented label and a wrapped text, aligned with the other entries. */
   public void entry(String label, String text) {
-    entry("  ", label, LABEL_WIDTH, text);
+    item("  " + pad(label, LABEL_WIDTH) + " ", text);
   }
 
   /** Prints a name and what it is, followed by a blank line. */

@@ -22,7 +22,7 @@ class TextWriterTest {
     String text = "a tired person reads short lines ".repeat(9);
     writer.item("  1  ", text);
     writer.text("    ", text);
-    writer.entry("  ", "word", 9, text);
+    writer.entry("word", text);
     writer.table("  ", List.of(List.of("a", "b", text), List.of("long", "b", "c")));
 
     assertThat(out.toString().lines()).allMatch(line -> line.length() <= Math.max(width, 40));

@@ -1,5 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.FreeForm;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
@@ -128,7 +130,7 @@ public record AerospikeClusterStatus(
         status.pods().size(),
         status.health(),
         status.conditionList().stream().map(ConditionStatus::of).toList(),
-        StatusMaps.mapValues(status.pods(), PodStatusEntry::of),
+        mapValues(status.pods(), PodStatusEntry::of),
         status.observedGeneration(),
         status.selector(),
         status.aerospikeConfig(),
@@ -148,7 +150,7 @@ public record AerospikeClusterStatus(
         CircuitBreakerStatus.of(status.breaker()),
         InternalStatus.of(status),
         status.restarts().stream().map(RestartEntry::of).toList(),
-        StatusMaps.mapValues(status.namespaces(), NamespaceStatusEntry::of),
+        mapValues(status.namespaces(), NamespaceStatusEntry::of),
         status.lastBackup().map(LastBackupStatus::of),
         status.faultTolerance().map(FaultToleranceStatus::of));
   }
@@ -165,7 +167,7 @@ public record AerospikeClusterStatus(
         .size(size)
         .health(health)
         .conditions(byType)
-        .pods(StatusMaps.mapValues(pods, PodStatusEntry::toDomain))
+        .pods(mapValues(pods, PodStatusEntry::toDomain))
         .observedGeneration(observedGeneration)
         .selector(selector)
         .aerospikeConfig(aerospikeConfig)
@@ -181,7 +183,7 @@ public record AerospikeClusterStatus(
         .failedReconcileCount(failedReconcileCount)
         .lastReconcileError(lastReconcileError)
         .breaker(circuitBreaker.toDomain())
-        .members(StatusMaps.mapValues(internal.members(), MemberStatus::toDomain))
+        .members(mapValues(internal.members(), MemberStatus::toDomain))
         .pendingRestartPods(pendingRestartPods)
         .operatorState(
             internal
@@ -192,7 +194,7 @@ public record AerospikeClusterStatus(
         .templateSnapshot(templateSnapshot.flatMap(TemplateSnapshotStatus::toDomain))
         .seedsEndpoint(seedsEndpoint)
         .restarts(restarts.stream().map(RestartEntry::toDomain).toList())
-        .namespaces(StatusMaps.mapValues(namespaces, NamespaceStatusEntry::toDomain))
+        .namespaces(mapValues(namespaces, NamespaceStatusEntry::toDomain))
         .lastBackup(lastBackup.map(LastBackupStatus::toDomain))
         .faultTolerance(faultTolerance.map(FaultToleranceStatus::toDomain))
         .build();

@@ -1,5 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionState;
@@ -56,15 +58,14 @@ record DisruptionStatus(
     return Optional.of(
         new DisruptionStatus(
             state.lastStable().map(StableSnapshotStatus::of),
-            StatusMaps.mapValues(state.lostNodes(), LostNodeStatus::of),
+            mapValues(state.lostNodes(), LostNodeStatus::of),
             state.journal().entries().stream().map(JournalEntryStatus::of).toList(),
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
             stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
             stored.hibernation().map(HibernationStatus::of),
             state.ineffectiveRestarts(),
             state.refill().map(RefillStatus::of),
-            StatusMaps.mapValues(
-                state.outOfBlocks(), pods -> pods.stream().map(Uid::text).toList()),
+            mapValues(state.outOfBlocks(), pods -> pods.stream().map(Uid::text).toList()),
             stored.possibleDataLoss().map(PossibleDataLossStatus::of),
             stored.sizeIncreaseTime()));
   }
@@ -73,12 +74,12 @@ record DisruptionStatus(
     DisruptionState state =
         new DisruptionState(
             lastStable.map(StableSnapshotStatus::toDomain),
-            StatusMaps.mapValues(lostNodes, LostNodeStatus::toDomain),
+            mapValues(lostNodes, LostNodeStatus::toDomain),
             new Journal(journal.stream().flatMap(entry -> entry.toDomain().stream()).toList()),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
             new TreeMap<>(ineffectiveRestarts),
             refill.flatMap(RefillStatus::toDomain),
-            StatusMaps.mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()));
+            mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()));
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))

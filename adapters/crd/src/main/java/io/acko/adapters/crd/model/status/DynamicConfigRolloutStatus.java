@@ -1,7 +1,10 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.json.ApiEnum;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DynamicConfigRollout;
 import java.time.Instant;
 import java.util.Map;
@@ -38,7 +41,7 @@ record DynamicConfigRolloutStatus(
         rollout.configHash(),
         rollout.stage().text(),
         rollout.attempts(),
-        StatusMaps.fromUids(rollout.pods()),
+        mapValues(rollout.pods(), Uid::text),
         rollout.desiredHashes(),
         previous,
         rollout.rejected(),
@@ -64,7 +67,7 @@ record DynamicConfigRolloutStatus(
                     configHash,
                     known,
                     attempts,
-                    StatusMaps.toUids(pods),
+                    mapValues(pods, Uid::new),
                     new TreeMap<>(desiredHashes),
                     previous,
                     new TreeMap<>(rejected),

@@ -1,6 +1,9 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.HibernationState;
 import java.time.Instant;
 import java.util.Map;
@@ -14,15 +17,15 @@ record HibernationStatus(
 
   static HibernationStatus of(HibernationState state) {
     return new HibernationStatus(
-        StatusMaps.mapValues(state.replicas(), Integer::longValue),
-        StatusMaps.fromUids(state.memberPods()),
+        mapValues(state.replicas(), Integer::longValue),
+        mapValues(state.memberPods(), Uid::text),
         state.startTime());
   }
 
   HibernationState toDomain() {
     return new HibernationState(
-        StatusMaps.mapValues(replicas, count -> Math.clamp(count, 0, Integer.MAX_VALUE)),
-        StatusMaps.toUids(pods),
+        mapValues(replicas, count -> Math.clamp(count, 0, Integer.MAX_VALUE)),
+        mapValues(pods, Uid::new),
         startTime);
   }
 }

@@ -1,5 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.FreeForm;
 import io.acko.domain.json.JsonObject;
@@ -33,7 +35,7 @@ record InternalStatus(
     Milestones milestones = status.milestones();
     return new InternalStatus(
         status.acceptedSpec(),
-        StatusMaps.mapValues(status.members(), MemberStatus::of),
+        mapValues(status.members(), MemberStatus::of),
         DisruptionStatus.of(status.operatorState()),
         milestones.readinessChange(),
         milestones.restartStart(),

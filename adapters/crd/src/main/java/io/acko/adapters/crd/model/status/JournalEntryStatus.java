@@ -1,8 +1,11 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
 import io.acko.domain.json.ApiEnum;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
@@ -64,7 +67,7 @@ record JournalEntryStatus(
         type,
         pending.stage().text(),
         reason,
-        StatusMaps.fromUids(pending.pods()),
+        mapValues(pending.pods(), Uid::text),
         pending.wasReady(),
         pending.clusterKey(),
         pending.startTime(),
@@ -94,7 +97,7 @@ record JournalEntryStatus(
     return parsed.map(
         known ->
             new Disruption(
-                known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime, reached));
+                known, mapValues(pods, Uid::new), wasReady, clusterKey, startTime, reached));
   }
 
   private DisruptionType.ScaleDown scaleDownType() {

@@ -1,8 +1,11 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.OperationKind;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.OperationState;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,7 @@ record OperationStatusEntry(
         run.stage().text(),
         List.copyOf(run.completed()),
         List.copyOf(run.failed()),
-        StatusMaps.fromUids(run.pendingPods()),
+        mapValues(run.pendingPods(), Uid::text),
         run.message());
   }
 
@@ -49,7 +52,7 @@ record OperationStatusEntry(
                 OperationKind.of(kind).orElse(OperationKind.POD_RESTART),
                 ApiEnum.parse(OperationState.Stage.values(), phase)
                     .orElse(OperationState.Stage.IN_PROGRESS),
-                StatusMaps.toUids(pods),
+                mapValues(pods, Uid::new),
                 new TreeSet<>(completedPods),
                 new TreeSet<>(failedPods),
                 message));

@@ -1,5 +1,7 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.Uid;
@@ -33,7 +35,7 @@ record RefillStatus(
         refill.cause(),
         refill.previous().text(),
         refill.replacement().map(Uid::text).orElse(""),
-        StatusMaps.fromUids(refill.peers()),
+        mapValues(refill.peers(), Uid::text),
         Optional.of(RefillPlanStatus.of(refill.plan())),
         refill.startTime());
   }
@@ -47,7 +49,7 @@ record RefillStatus(
                     pod,
                     new Uid(previousUid),
                     Optional.of(replacementUid).filter(uid -> !uid.isEmpty()).map(Uid::new),
-                    StatusMaps.toUids(peers),
+                    mapValues(peers, Uid::new),
                     plan.map(RefillPlanStatus::toDomain).orElse(new RefillPlan(List.of(), false)),
                     startTime,
                     stage,

@@ -1,6 +1,9 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
@@ -28,7 +31,7 @@ record StableSnapshotStatus(
     return new StableSnapshotStatus(
         stable.clusterKey(),
         stable.since(),
-        StatusMaps.fromUids(stable.pods()),
+        mapValues(stable.pods(), Uid::text),
         stable.storage().replicas(),
         stable.storage().containers(),
         stable.storage().pvcs(),
@@ -38,7 +41,7 @@ record StableSnapshotStatus(
   StableClusterSnapshot toDomain() {
     return new StableClusterSnapshot(
         clusterKey,
-        StatusMaps.toUids(pods),
+        mapValues(pods, Uid::new),
         startTime,
         new StorageSnapshot(
             new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs), acrossRacks));
