@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +39,7 @@ public final class JsonObject implements JsonValue {
 
   /** Creates an object from a string map, such as labels. */
   public static JsonObject ofTexts(Map<String, String> texts) {
-    TreeMap<String, JsonValue> entries = new TreeMap<>();
-    texts.forEach((key, text) -> entries.put(key, new JsonString(text)));
-    return new JsonObject(entries);
+    return new JsonObject(ImmutableSortedMap.mapValues(texts, JsonString::new));
   }
 
   /** Returns a new builder. */
@@ -78,16 +75,19 @@ public final class JsonObject implements JsonValue {
     return get(name).flatMap(JsonValue::asInteger);
   }
 
+  /** Returns whether a value is a scalar with this text. */
+  public boolean has(String name, String text) {
+    return text(name).filter(text::equals).isPresent();
+  }
+
   /** Returns whether a value is {@code true}; false if it is absent. */
   public boolean isTrue(String name) {
-    return text(name).filter("true"::equals).isPresent();
+    return has(name, "true");
   }
 
   /** Returns the choice whose text equals the value. */
-  public <T> Optional<T> choice(String name, T[] choices, Function<T, String> textOf) {
-    return text(name)
-        .flatMap(
-            text -> Stream.of(choices).filter(one -> textOf.apply(one).equals(text)).findAny());
+  public <T extends ApiEnum> Optional<T> choice(String name, T[] choices) {
+    return text(name).flatMap(text -> ApiEnum.parse(choices, text));
   }
 
   /** Returns a nested object, for a section whose presence matters even when it is empty. */
@@ -103,6 +103,11 @@ public final class JsonObject implements JsonValue {
   /** Returns a nested array, or the empty array. */
   public JsonArray list(String name) {
     return own.get(name) instanceof JsonArray list ? list : JsonArray.EMPTY;
+  }
+
+  /** Returns the objects in the array at a path of keys; none if there is no array. */
+  public Stream<JsonObject> objects(String... path) {
+    return at(path).orElse(JsonArray.EMPTY).asList().maps().stream();
   }
 
   /** Returns the scalar entries as a string map. */

@@ -7,7 +7,6 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.breaker.CircuitBreakerEvent;
-import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
@@ -169,8 +168,7 @@ final class OutcomeEvaluator {
     return StepOutcomes.lacksInfoResponse(decision, outcomes)
         ? decision
             .stateAlways()
-            .withDynamicConfig(
-                decision.observed().resource().status().operatorState().dynamicConfig())
+            .withDynamicConfig(decision.observed().storedState().dynamicConfig())
         : decision.stateAlways();
   }
 
@@ -190,7 +188,6 @@ final class OutcomeEvaluator {
     Optional<Problem> reported =
         decision
             .observed()
-            .resource()
             .status()
             .problem(Reason.PROTECTION_DEGRADED)
             .filter(
@@ -253,7 +250,7 @@ final class OutcomeEvaluator {
         ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig);
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
-          unchanged(breaker);
+          CircuitBreakerTransition.to(breaker);
       case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, config);
       case ReconcileMode.Active(List<WaitReason> waits) -> {
         List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
@@ -262,7 +259,7 @@ final class OutcomeEvaluator {
           yield afterFailedWrite(decision, outcomes, failure.get(), config, now);
         }
         if (decision.plan().postponed().stream().anyMatch(WriteRetry::hasFailed)) {
-          yield unchanged(breaker);
+          yield CircuitBreakerTransition.to(breaker);
         }
         // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
         // open for as long as the wait lasts. A preflight is short, and decides the trial.
@@ -274,7 +271,7 @@ final class OutcomeEvaluator {
                     && waits.stream().noneMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING));
         yield succeeded && !StepOutcomes.hasConflict(counted)
             ? breaker.succeeded()
-            : unchanged(breaker);
+            : CircuitBreakerTransition.to(breaker);
       }
     };
   }
@@ -294,14 +291,10 @@ final class OutcomeEvaluator {
       return breaker.failed(failure, now, config);
     }
     if (backoffEnd(breaker, decision.at()).isPresent()) {
-      return unchanged(breaker);
+      return CircuitBreakerTransition.to(breaker);
     }
     boolean staysClosed = decision.plan().hasIndependentWork(outcomes);
     return breaker.failed(failure, now, staysClosed ? config.withoutThreshold() : config);
-  }
-
-  private static CircuitBreakerTransition unchanged(CircuitBreaker breaker) {
-    return new CircuitBreakerTransition(breaker, List.of());
   }
 
   private static List<ClusterEvent> events(
@@ -333,14 +326,10 @@ final class OutcomeEvaluator {
   /** Returns whether a retry found the pod failure for which the breaker was already open. */
   private static boolean isReported(
       CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
-    CircuitBreakerState before =
-        stored.state() instanceof BreakerHalfOpenState(BreakerOpenState opened)
-            ? opened
-            : stored.state();
+
     return event instanceof CircuitBreakerEvent.Opened again
-        && before instanceof BreakerOpenState open
-        && open.reason().concernsPod()
-        && open.reason() == again.reason()
+        && again.reason().concernsPod()
+        && stored.opening().filter(open -> open.reason() == again.reason()).isPresent()
         && stored.input().equals(next.input());
   }
 }

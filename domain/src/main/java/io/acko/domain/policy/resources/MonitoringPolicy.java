@@ -26,12 +26,9 @@ public final class MonitoringPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     // The desired state is unknown without the template.
-    return context.resource().template() instanceof TemplateResolution.Unavailable
-        ? new PolicyResult.InSync()
-        : reconcile(context);
-  }
-
-  private static PolicyResult reconcile(ReconcileContext context) {
+    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
+      return new PolicyResult.InSync();
+    }
     MonitoringSettings monitoring = context.spec().monitoring();
     ObjectNames names = context.names();
     List<WriteStep> steps = new ArrayList<>();
@@ -52,7 +49,7 @@ public final class MonitoringPolicy implements ReconcilePolicy {
 
   /** Applies the object only if the lookup succeeded and it is absent or owned by this cluster. */
   private static List<WriteStep> applyIfOwned(ReconcileContext context, Manifest desired) {
-    return switch (context.observed().kubernetes().unwatched().of(desired.ref())) {
+    return switch (context.observed().unwatched().of(desired.ref())) {
       case ObjectLookup.Absent _ -> context.apply(desired);
       case ObjectLookup.Found _ ->
           context.owned(desired.ref()).filter(one -> !one.terminating()).isPresent()

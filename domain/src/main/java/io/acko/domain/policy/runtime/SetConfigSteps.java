@@ -1,8 +1,8 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -30,8 +30,9 @@ final class SetConfigSteps {
 
   private SetConfigSteps() {}
 
-  static boolean has(ReconcileContext context, String pod, DynamicSetting setting, String value) {
-    return context.observed().aerospike().settings().of(pod, setting.commandPrefix()).is(value);
+  /** Returns the value that a node has reported. */
+  static Reading<String> reading(ReconcileContext context, String pod, DynamicSetting setting) {
+    return context.observed().aerospike().settings().of(pod, setting.commandPrefix());
   }
 
   /** Returns the targets that are known to have a value other than the desired one. */
@@ -48,11 +49,7 @@ final class SetConfigSteps {
   }
 
   private static boolean differs(ReconcileContext context, String pod, DynamicSetting setting) {
-    return context
-        .observed()
-        .aerospike()
-        .settings()
-        .of(pod, setting.commandPrefix())
+    return reading(context, pod, setting)
         .known()
         .filter(value -> !value.equals(setting.value()))
         .isPresent();
@@ -88,11 +85,7 @@ final class SetConfigSteps {
     return target.getValue().settings().stream()
         .flatMap(
             setting ->
-                context
-                    .observed()
-                    .aerospike()
-                    .settings()
-                    .of(target.getKey(), setting.commandPrefix())
+                reading(context, target.getKey(), setting)
                     .unknownReason()
                     .map(
                         why ->
@@ -106,11 +99,10 @@ final class SetConfigSteps {
   }
 
   static PolicyResult waiting(List<String> unknown) {
-    return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.RUNTIME_CONFIG_UNKNOWN,
-            unknown.stream().limit(3).collect(Collectors.joining("; ")),
-            Optional.of(LATER)));
+    return PolicyResult.waitFor(
+        Reason.RUNTIME_CONFIG_UNKNOWN,
+        unknown.stream().limit(3).collect(Collectors.joining("; ")),
+        LATER);
   }
 
   /** Returns the step that sends commands to one node; empty if it has no endpoint. */
@@ -132,11 +124,8 @@ final class SetConfigSteps {
     Optional<PersistedOperatorState> tried =
         Optional.of(context.operatorState().withDynamicConfig(Optional.of(rollout)));
     return steps.isEmpty()
-        ? new PolicyResult.Wait(
-            new WaitReason(
-                Reason.APPLYING_DYNAMIC_CONFIG,
-                "The Aerospike nodes are unreachable",
-                Optional.of(LATER)))
+        ? PolicyResult.waitFor(
+            Reason.APPLYING_DYNAMIC_CONFIG, "The Aerospike nodes are unreachable", LATER)
         : new PolicyResult.Apply(steps, tried, tried);
   }
 }

@@ -5,7 +5,6 @@ import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -74,8 +73,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
       ReconcileContext context, String namespace, String why, List<String> all) {
     String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
     String hint = DataLossOverride.of(context.resource()).hint(all);
-    return new PolicyResult.Wait(
-        new WaitReason(Reason.SPEC_WOULD_LOSE_DATA, what + hint, Optional.empty()));
+    return PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + hint);
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */
@@ -130,11 +128,20 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             .toList();
     boolean unknown = counts.isEmpty() || counts.stream().anyMatch(Optional::isEmpty);
     return counts.stream().anyMatch(count -> count.orElse(0L) > 0)
-        || (unknown && appliedSpec(context).filter(spec -> names(spec).contains(name)).isPresent());
+        || (unknown
+            && context
+                .resource()
+                .appliedSpec()
+                .filter(spec -> names(spec).contains(name))
+                .isPresent());
   }
 
   private static Stream<String> moved(ReconcileContext context) {
-    return appliedSpec(context).filter(_ -> context.resource().isHibernatedOrResuming()).stream()
+    return context
+        .resource()
+        .appliedSpec()
+        .filter(_ -> context.resource().isHibernatedOrResuming())
+        .stream()
         .flatMap(
             before ->
                 runsAThirdConfiguration(context, before)
@@ -148,7 +155,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
   private static Stream<String> movedWithOneReplica(ReconcileContext context) {
     ClusterSpec spec = context.spec();
-    return appliedSpec(context).filter(before -> !before.equals(spec)).stream()
+    return context.resource().appliedSpec().filter(before -> !before.equals(spec)).stream()
         .flatMap(
             before ->
                 names(before).stream()
@@ -179,10 +186,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     return context.operatorState().hibernation().isEmpty()
         && context.observed().pods().stream()
             .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
-  }
-
-  private static Optional<ClusterSpec> appliedSpec(ReconcileContext context) {
-    return context.resource().appliedSpec();
   }
 
   private static Set<String> names(ClusterSpec spec) {

@@ -33,7 +33,6 @@ final class FeatureProblems {
     ObservedCluster observed = input.inEffect();
     List<Problem> all = new ArrayList<>(monitoring(input));
     observed
-        .resource()
         .spec()
         .networking()
         .policyKind()
@@ -57,26 +56,15 @@ final class FeatureProblems {
    */
   static boolean hasMonitoringObjects(StatusInput input) {
     ClusterResource resource = input.observed().resource();
-    return !desiredMonitoring(resource).isEmpty()
+    return !resource.monitoringObjects(resource.spec()).isEmpty()
         || (input.before().milestones().hasMonitoringObjects()
             && Stream.of(resource.names().serviceMonitor(), resource.names().prometheusRule())
-                .map(input.observed().kubernetes().unwatched()::of)
+                .map(input.observed().unwatched()::of)
                 .anyMatch(
                     lookup ->
                         lookup instanceof ObjectLookup.Failed
                             || (lookup instanceof ObjectLookup.Found(ObservedObject object)
                                 && resource.manages(object))));
-  }
-
-  private static List<ObjectRef> desiredMonitoring(ClusterResource resource) {
-    List<ObjectRef> refs = new ArrayList<>();
-    if (resource.spec().monitoring().isScraped()) {
-      refs.add(resource.names().serviceMonitor());
-    }
-    if (resource.spec().monitoring().hasAlerts()) {
-      refs.add(resource.names().prometheusRule());
-    }
-    return refs;
   }
 
   private static List<Problem> monitoring(StatusInput input) {
@@ -94,14 +82,14 @@ final class FeatureProblems {
                         .filter(_ -> !(input.mode() instanceof ReconcileMode.Active)));
     return unwritten.isPresent()
         ? List.of(unwritten.get())
-        : desiredMonitoring(input.observed().resource()).stream()
-            .filter(ref -> input.observed().kubernetes().unwatched().objects().containsKey(ref))
+        : input.observed().resource().monitoringObjects(input.observed().spec()).stream()
+            .filter(ref -> input.observed().unwatched().objects().containsKey(ref))
             .flatMap(ref -> lookup(input.observed(), ref).stream())
             .toList();
   }
 
   private static Optional<Problem> lookup(ObservedCluster observed, ObjectRef ref) {
-    return switch (observed.kubernetes().unwatched().of(ref)) {
+    return switch (observed.unwatched().of(ref)) {
       case ObjectLookup.Found(ObservedObject object) when !observed.resource().manages(object) ->
           Optional.of(
               new Problem(

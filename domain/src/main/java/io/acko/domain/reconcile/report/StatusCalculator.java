@@ -123,8 +123,8 @@ public final class StatusCalculator {
    * it. The last valid spec covers an edit that arrives just after the pods were annotated.
    */
   private static Optional<JsonObject> runningConfig(ObservedCluster observed, boolean completed) {
-    ClusterSpec spec = observed.resource().spec();
-    ClusterStatus before = observed.resource().status();
+    ClusterSpec spec = observed.spec();
+    ClusterStatus before = observed.status();
     if (completed) {
       return spec.aerospikeConfig().filter(StatusCalculator::fits);
     }
@@ -295,10 +295,6 @@ public final class StatusCalculator {
 
   /** A resource is limited to about 1.5 MB, including its spec. */
   private static boolean fits(JsonObject copy) {
-    return length(copy) <= MAX_SPEC_COPY_LENGTH;
-  }
-
-  private static int length(JsonObject copy) {
-    return JsonPrinter.print(copy).length();
+    return JsonPrinter.print(copy).length() <= MAX_SPEC_COPY_LENGTH;
   }
 }

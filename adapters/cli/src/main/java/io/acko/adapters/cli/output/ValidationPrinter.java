@@ -1,24 +1,18 @@
 package io.acko.adapters.cli.output;
 
 import io.acko.adapters.ui.file.ValidationResult;
-import io.acko.adapters.ui.file.ValidationResult.Problem;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 
-/** Formats validation results as text or JSON. */
-public final class ValidationPrinter {
-  private final List<ValidationResult> all;
-  private final List<String> skipped;
-
-  /**
-   * @param skipped objects of other kinds, as {@code Kind/name}
-   */
-  public ValidationPrinter(List<ValidationResult> all, List<String> skipped) {
-    this.all = List.copyOf(all);
-    this.skipped = List.copyOf(skipped);
-  }
+/**
+ * Formats validation results as text or JSON.
+ *
+ * @param skipped objects of other kinds, as {@code Kind/name}
+ */
+public record ValidationPrinter(List<ValidationResult> all, List<String> skipped) {
 
   /** Prints every finding with its location, in file order. */
   public void print(TextWriter writer) {
@@ -32,12 +26,11 @@ public final class ValidationPrinter {
     if (!skipped.isEmpty()) {
       writer.line("skipped: " + String.join(", ", skipped));
     }
-    writer.blank();
-    writer.line(summary());
+    writer.section(summary());
     writer.flush();
   }
 
-  private static void print(TextWriter writer, ValidationResult result, Problem remark) {
+  private static void print(TextWriter writer, ValidationResult result, ValidationFinding remark) {
     writer.line(
         result.resource().location(remark.path())
             + "  "

@@ -1,9 +1,12 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DynamicConfigRollout;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -36,9 +39,9 @@ record DynamicConfigRolloutStatus(
                 values.forEach((command, value) -> previous.put(pod + SEPARATOR + command, value)));
     return new DynamicConfigRolloutStatus(
         rollout.configHash(),
-        text(rollout.stage()),
+        rollout.stage().text(),
         rollout.attempts(),
-        StatusMaps.fromUids(rollout.pods()),
+        mapValues(rollout.pods(), Uid::text),
         rollout.desiredHashes(),
         previous,
         rollout.rejected(),
@@ -57,27 +60,17 @@ record DynamicConfigRolloutStatus(
                 .put(key.substring(end + 1), value);
           }
         });
-    return Arrays.stream(DynamicConfigRollout.Stage.values())
-        .filter(known -> text(known).equals(stage))
-        .findFirst()
+    return ApiEnum.parse(DynamicConfigRollout.Stage.values(), stage)
         .map(
             known ->
                 new DynamicConfigRollout(
                     configHash,
                     known,
                     attempts,
-                    StatusMaps.toUids(pods),
+                    mapValues(pods, Uid::new),
                     new TreeMap<>(desiredHashes),
                     previous,
                     new TreeMap<>(rejected),
                     startTime));
-  }
-
-  private static String text(DynamicConfigRollout.Stage stage) {
-    return switch (stage) {
-      case APPLYING -> "Applying";
-      case RESTORING -> "Restoring";
-      case RESTORED -> "Restored";
-    };
   }
 }

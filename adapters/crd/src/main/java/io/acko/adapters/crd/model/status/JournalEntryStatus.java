@@ -1,13 +1,16 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.spec.SchemaEnums;
+import io.acko.domain.json.ApiEnum;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.RestartReason;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,7 +67,7 @@ record JournalEntryStatus(
         type,
         pending.stage().text(),
         reason,
-        StatusMaps.fromUids(pending.pods()),
+        mapValues(pending.pods(), Uid::text),
         pending.wasReady(),
         pending.clusterKey(),
         pending.startTime(),
@@ -90,14 +93,11 @@ record JournalEntryStatus(
           default -> Optional.empty();
         };
     Disruption.Stage reached =
-        Arrays.stream(Disruption.Stage.values())
-            .filter(known -> known.text().equals(stage))
-            .findFirst()
-            .orElse(Disruption.Stage.CANCELLED);
+        ApiEnum.parse(Disruption.Stage.values(), stage).orElse(Disruption.Stage.CANCELLED);
     return parsed.map(
         known ->
             new Disruption(
-                known, StatusMaps.toUids(pods), wasReady, clusterKey, startTime, reached));
+                known, mapValues(pods, Uid::new), wasReady, clusterKey, startTime, reached));
   }
 
   private DisruptionType.ScaleDown scaleDownType() {

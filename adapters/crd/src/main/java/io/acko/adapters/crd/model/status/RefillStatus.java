@@ -1,6 +1,9 @@
 package io.acko.adapters.crd.model.status;
 
+import static io.acko.domain.json.ImmutableSortedMap.mapValues;
+
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
@@ -32,21 +35,21 @@ record RefillStatus(
         refill.cause(),
         refill.previous().text(),
         refill.replacement().map(Uid::text).orElse(""),
-        StatusMaps.fromUids(refill.peers()),
+        mapValues(refill.peers(), Uid::text),
         Optional.of(RefillPlanStatus.of(refill.plan())),
         refill.startTime());
   }
 
   /** Returns nothing for an unknown phase, so that no pod is authorized. */
   Optional<Refill> toDomain() {
-    return Refill.Stage.of(phase)
+    return ApiEnum.parse(Refill.Stage.values(), phase)
         .map(
             stage ->
                 new Refill(
                     pod,
                     new Uid(previousUid),
                     Optional.of(replacementUid).filter(uid -> !uid.isEmpty()).map(Uid::new),
-                    StatusMaps.toUids(peers),
+                    mapValues(peers, Uid::new),
                     plan.map(RefillPlanStatus::toDomain).orElse(new RefillPlan(List.of(), false)),
                     startTime,
                     stage,
