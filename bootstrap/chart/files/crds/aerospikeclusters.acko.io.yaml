@@ -219,7 +219,8 @@ spec:
                 properties:
                   backupId:
                     description: "The directory of one backup, which must exist. Defaults\
-                      \ to the newest complete backup, if there is one."
+                      \ to the last good backup of a cluster with this name and namespace,\
+                      \ if there is one."
                     type: "string"
                   job:
                     description: "Settings of the restore's Jobs."
@@ -234,13 +235,88 @@ spec:
                         format: "int32"
                         minimum: 1.0
                         type: "integer"
+                      affinity:
+                        description: "Affinity of the pod. Defaults to the node affinity\
+                          \ of the cluster."
+                        type: "object"
+                        x-kubernetes-preserve-unknown-fields: true
                       bandwidthMiBPerSecond:
                         description: "Rate limit in MiB per second. Defaults to none."
                         format: "int32"
                         minimum: 1.0
                         type: "integer"
+                      env:
+                        description: "Further variables for absctl and rclone, such\
+                          \ as HTTPS_PROXY."
+                        items:
+                          properties:
+                            name:
+                              type: "string"
+                            value:
+                              type: "string"
+                            valueFrom:
+                              properties:
+                                configMapKeyRef:
+                                  properties:
+                                    key:
+                                      type: "string"
+                                    name:
+                                      type: "string"
+                                    optional:
+                                      type: "boolean"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                                fieldRef:
+                                  properties:
+                                    apiVersion:
+                                      type: "string"
+                                    fieldPath:
+                                      type: "string"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                                fileKeyRef:
+                                  properties:
+                                    key:
+                                      type: "string"
+                                    optional:
+                                      type: "boolean"
+                                    path:
+                                      type: "string"
+                                    volumeName:
+                                      type: "string"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                                resourceFieldRef:
+                                  properties:
+                                    containerName:
+                                      type: "string"
+                                    divisor:
+                                      anyOf:
+                                      - type: "integer"
+                                      - type: "string"
+                                      x-kubernetes-int-or-string: true
+                                    resource:
+                                      type: "string"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                                secretKeyRef:
+                                  properties:
+                                    key:
+                                      type: "string"
+                                    name:
+                                      type: "string"
+                                    optional:
+                                      type: "boolean"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                        type: "array"
                       imagePullSecrets:
-                        description: "Secrets for pulling the images."
+                        description: "Secrets for pulling the images, besides those\
+                          \ of the cluster."
                         items:
                           properties:
                             name:
@@ -265,7 +341,8 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: "string"
-                        description: "Node selector of the pod."
+                        description: "Node selector of the pod. Defaults to that of\
+                          \ the cluster."
                         type: "object"
                       parallel:
                         description: "Number of parallel scans or writers. Defaults\
@@ -395,7 +472,8 @@ spec:
                         description: "Service account of the pod, for workload identity."
                         type: "string"
                       tolerations:
-                        description: "Tolerations of the pod."
+                        description: "Tolerations of the pod. Defaults to those of\
+                          \ the cluster."
                         items:
                           properties:
                             effect:
@@ -413,11 +491,39 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         type: "array"
                     type: "object"
+                  namespaces:
+                    description: "Aerospike namespaces to restore. Defaults to all\
+                      \ in the backup."
+                    items:
+                      type: "string"
+                    type: "array"
                   restoreFrom:
                     description: "The destination to which the backups were written."
                     properties:
+                      azure:
+                        description: "A container of Azure Blob Storage. Set exactly\
+                          \ one store."
+                        properties:
+                          container:
+                            description: "Name of the container, which must exist."
+                            type: "string"
+                          credentialsSecretName:
+                            description: "Secret with the keys AZURE_STORAGE_ACCOUNT\
+                              \ and AZURE_STORAGE_KEY."
+                            type: "string"
+                          endpoint:
+                            description: "URL of the account, such as https://NAME.blob.core.windows.net."
+                            type: "string"
+                          prefix:
+                            description: "Directory in the container."
+                            type: "string"
+                        required:
+                        - "container"
+                        - "credentialsSecretName"
+                        - "endpoint"
+                        type: "object"
                       pvc:
-                        description: "A PVC. Set either s3 or pvc."
+                        description: "A PVC. Set exactly one store."
                         properties:
                           claimName:
                             description: "Name of a PVC in the same namespace."
@@ -431,11 +537,15 @@ spec:
                         - "claimName"
                         type: "object"
                       s3:
-                        description: "A bucket of an S3-compatible store. Set either\
-                          \ s3 or pvc."
+                        description: "A bucket of an S3-compatible store. Set exactly\
+                          \ one store."
                         properties:
                           bucket:
                             description: "Name of the bucket, which must exist."
+                            type: "string"
+                          caSecretName:
+                            description: "Secret with the key ca.crt, if the store\
+                              \ has a private CA."
                             type: "string"
                           credentialsSecretName:
                             description: "Secret with the keys AWS_ACCESS_KEY_ID and\
@@ -458,6 +568,11 @@ spec:
                         - "bucket"
                         type: "object"
                     type: "object"
+                  sets:
+                    description: "Sets to restore. Defaults to all records."
+                    items:
+                      type: "string"
+                    type: "array"
                 required:
                 - "restoreFrom"
                 type: "object"
@@ -5465,12 +5580,21 @@ spec:
                       \ pod name. A pod that the operator restarts is absent until\
                       \ it has joined again."
                     type: "object"
+                  noLossSince:
+                    description: "Time of the last loss of records, or else of the\
+                      \ first status."
+                    format: "date-time"
+                    type: "string"
                   readinessChangeTime:
                     description: "Time at which the cluster last became ready or unready."
                     format: "date-time"
                     type: "string"
                   restartStartTime:
                     description: "Start of the rolling restart that is in progress."
+                    format: "date-time"
+                    type: "string"
+                  stallStartTime:
+                    description: "Time since which no node has allowed migrations."
                     format: "date-time"
                     type: "string"
                 type: "object"

@@ -51,7 +51,7 @@ spec:
                 type: "boolean"
               backupId:
                 description: "The directory of one backup at the source, as in status.backup.id.\
-                  \ Defaults to the newest complete backup."
+                  \ Defaults to the last good backup of the cluster."
                 type: "string"
               backupName:
                 description: "Name of an AerospikeBackup in the same namespace. Set\
@@ -60,6 +60,11 @@ spec:
               clusterName:
                 description: "Name of the AerospikeCluster to restore into, in the\
                   \ same namespace."
+                type: "string"
+              existingRecords:
+                description: "Fail (the default) needs empty namespaces. Keep restores\
+                  \ only the missing records. Overwrite also replaces those with the\
+                  \ same key. No record is deleted."
                 type: "string"
               job:
                 description: "Settings of the Jobs."
@@ -74,13 +79,88 @@ spec:
                     format: "int32"
                     minimum: 1.0
                     type: "integer"
+                  affinity:
+                    description: "Affinity of the pod. Defaults to the node affinity\
+                      \ of the cluster."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
                   bandwidthMiBPerSecond:
                     description: "Rate limit in MiB per second. Defaults to none."
                     format: "int32"
                     minimum: 1.0
                     type: "integer"
+                  env:
+                    description: "Further variables for absctl and rclone, such as\
+                      \ HTTPS_PROXY."
+                    items:
+                      properties:
+                        name:
+                          type: "string"
+                        value:
+                          type: "string"
+                        valueFrom:
+                          properties:
+                            configMapKeyRef:
+                              properties:
+                                key:
+                                  type: "string"
+                                name:
+                                  type: "string"
+                                optional:
+                                  type: "boolean"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                            fieldRef:
+                              properties:
+                                apiVersion:
+                                  type: "string"
+                                fieldPath:
+                                  type: "string"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                            fileKeyRef:
+                              properties:
+                                key:
+                                  type: "string"
+                                optional:
+                                  type: "boolean"
+                                path:
+                                  type: "string"
+                                volumeName:
+                                  type: "string"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                            resourceFieldRef:
+                              properties:
+                                containerName:
+                                  type: "string"
+                                divisor:
+                                  anyOf:
+                                  - type: "integer"
+                                  - type: "string"
+                                  x-kubernetes-int-or-string: true
+                                resource:
+                                  type: "string"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                            secretKeyRef:
+                              properties:
+                                key:
+                                  type: "string"
+                                name:
+                                  type: "string"
+                                optional:
+                                  type: "boolean"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                      type: "object"
+                      x-kubernetes-preserve-unknown-fields: true
+                    type: "array"
                   imagePullSecrets:
-                    description: "Secrets for pulling the images."
+                    description: "Secrets for pulling the images, besides those of\
+                      \ the cluster."
                     items:
                       properties:
                         name:
@@ -105,7 +185,8 @@ spec:
                   nodeSelector:
                     additionalProperties:
                       type: "string"
-                    description: "Node selector of the pod."
+                    description: "Node selector of the pod. Defaults to that of the\
+                      \ cluster."
                     type: "object"
                   parallel:
                     description: "Number of parallel scans or writers. Defaults to\
@@ -234,7 +315,8 @@ spec:
                     description: "Service account of the pod, for workload identity."
                     type: "string"
                   tolerations:
-                    description: "Tolerations of the pod."
+                    description: "Tolerations of the pod. Defaults to those of the\
+                      \ cluster."
                     items:
                       properties:
                         effect:
@@ -252,18 +334,45 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     type: "array"
                 type: "object"
-              overwrite:
-                description: "Whether the namespaces may already have records. Records\
-                  \ in the backup replace those with the same key, and all others\
-                  \ are kept. UDF modules and secondary indexes with the same name\
-                  \ are always replaced."
-                type: "boolean"
+              namespaces:
+                description: "Aerospike namespaces to restore. Defaults to all in\
+                  \ the backup."
+                items:
+                  type: "string"
+                type: "array"
+              sets:
+                description: "Sets to restore. Defaults to all records."
+                items:
+                  type: "string"
+                type: "array"
               source:
                 description: "The destination to which the backup was written, for\
                   \ when its AerospikeBackup no longer exists."
                 properties:
+                  azure:
+                    description: "A container of Azure Blob Storage. Set exactly one\
+                      \ store."
+                    properties:
+                      container:
+                        description: "Name of the container, which must exist."
+                        type: "string"
+                      credentialsSecretName:
+                        description: "Secret with the keys AZURE_STORAGE_ACCOUNT and\
+                          \ AZURE_STORAGE_KEY."
+                        type: "string"
+                      endpoint:
+                        description: "URL of the account, such as https://NAME.blob.core.windows.net."
+                        type: "string"
+                      prefix:
+                        description: "Directory in the container."
+                        type: "string"
+                    required:
+                    - "container"
+                    - "credentialsSecretName"
+                    - "endpoint"
+                    type: "object"
                   pvc:
-                    description: "A PVC. Set either s3 or pvc."
+                    description: "A PVC. Set exactly one store."
                     properties:
                       claimName:
                         description: "Name of a PVC in the same namespace."
@@ -276,11 +385,15 @@ spec:
                     - "claimName"
                     type: "object"
                   s3:
-                    description: "A bucket of an S3-compatible store. Set either s3\
-                      \ or pvc."
+                    description: "A bucket of an S3-compatible store. Set exactly\
+                      \ one store."
                     properties:
                       bucket:
                         description: "Name of the bucket, which must exist."
+                        type: "string"
+                      caSecretName:
+                        description: "Secret with the key ca.crt, if the store has\
+                          \ a private CA."
                         type: "string"
                       credentialsSecretName:
                         description: "Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\
@@ -310,7 +423,10 @@ spec:
                     \ && (!has(self.s3.prefix) || self.s3.prefix == oldSelf.s3.prefix)))\
                     \ && has(self.pvc) == has(oldSelf.pvc) && (!has(self.pvc) || (self.pvc.claimName\
                     \ == oldSelf.pvc.claimName && has(self.pvc.prefix) == has(oldSelf.pvc.prefix)\
-                    \ && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))"
+                    \ && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))\
+                    \ && has(self.azure) == has(oldSelf.azure) && (!has(self.azure)\
+                    \ || (self.azure.container == oldSelf.azure.container && self.azure.?prefix\
+                    \ == oldSelf.azure.?prefix))"
             required:
             - "clusterName"
             type: "object"
@@ -383,6 +499,12 @@ spec:
                     format: "int64"
                     minimum: 0.0
                     type: "integer"
+                  warnings:
+                    description: "What the backup lacks, and whether it or a newer\
+                      \ one was unconfirmed."
+                    items:
+                      type: "string"
+                    type: "array"
                 type: "object"
               circuitBreaker:
                 description: "State of the circuit breaker of this resource."

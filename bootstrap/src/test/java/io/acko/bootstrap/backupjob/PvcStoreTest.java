@@ -117,6 +117,18 @@ class PvcStoreTest extends StoreContract {
         .isEqualTo(new JobResult.Found(backup));
   }
 
+  @Test
+  void confirmationPutsEarlierUnconfirmedBackupsFirstForDeletion() throws Exception {
+    BackupId good = backUp("nightly", 1).id();
+    runner.variables.putAll(Map.of("SCANNED", "1", "READ", "1"));
+    BackupId emptied = backUp("nightly", 2).id();
+    runner.variables.clear();
+    BackupId repaired = backUp("nightly", 3).id();
+
+    assertThat(run(new JobTask.ListBackups("nightly", Optional.of(repaired))))
+        .isEqualTo(new JobResult.Listed(3, List.of(emptied, good, repaired), Optional.empty()));
+  }
+
   private BackupId newestGood() throws Exception {
     return ((JobResult.Found) run(NEWEST)).backup().id();
   }

@@ -9,6 +9,7 @@ import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
@@ -92,6 +93,9 @@ record BackupPolicy(
         observed
             .othersOfCluster(BackupResource.Restore.class)
             .filter(one -> one.spec().namespaces().isEmpty() && one.spec().sets().isEmpty())
+
+            // The records that it kept may be defaults that an application wrote after the loss.
+            .filter(one -> one.spec().existingRecords() != RestoreSpec.ExistingRecords.KEEP)
             .map(BackupResource.Restore::status)
             .filter(status -> status.phase() == BackupPhase.COMPLETED)
             .filter(status -> status.clusterUid().equals(Optional.of(cluster.uid())))

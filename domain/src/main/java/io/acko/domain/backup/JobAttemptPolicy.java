@@ -440,6 +440,9 @@ final class JobAttemptPolicy {
     if (BackupPlanner.validate(observed).isPresent()) {
       return "Correct the spec, or create a new " + kind + " if the field cannot be changed";
     }
+    if (open.reason() == FailureReason.ALREADY_ACCEPTED) {
+      return RemediationHints.forReason(open.reason());
+    }
     return "%s %s, run: kubectl annotate %s %s -n %s %s=true"
         .formatted(
             RemediationHints.forReason(open.reason()),

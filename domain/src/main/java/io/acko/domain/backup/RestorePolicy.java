@@ -107,7 +107,7 @@ record RestorePolicy(
             .backupNamed(name)
             .map(
                 backup ->
-                    "AerospikeBackup %s is %s. Only a completed backup can be restored"
+                    "AerospikeBackup %s is %s. Only a completed backup can be restored; acko backup list shows those in the store"
                         .formatted(name, backup.status().phase().text()))
             .orElse(
                 "AerospikeBackup %s does not exist. If it was deleted, create a restore with spec.source instead"

@@ -292,7 +292,7 @@ record SchedulePolicy(
 
   private String howToConfirm(UnconfirmedBackup backup) {
     BackupKey key = schedule.metadata().key();
-    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep. If the present data is right, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
+    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, and confirm the next backup. If this one has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
         .formatted(
             backup.describe(),
             schedule.clusterName(),

@@ -1,8 +1,8 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -29,18 +29,13 @@ public record RestoreSpec(
     JsonObject document) {
 
   /** What a restore does about records that the cluster already has. */
-  public enum ExistingRecords {
+  public enum ExistingRecords implements ApiEnum {
     /** The namespaces must be empty. */
     FAIL,
     /** Only the missing records are restored. */
     KEEP,
     /** The records of the backup replace those with the same key. */
-    OVERWRITE;
-
-    /** Returns the name used in the Kubernetes API. */
-    public String text() {
-      return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
-    }
+    OVERWRITE
   }
 
   /** Parses a spec that has not been validated. */
@@ -52,8 +47,7 @@ public record RestoreSpec(
         // Not parsed: a malformed id must never be read as "the newest backup".
         spec.nonEmptyText("backupId").map(BackupId::new),
         spec.isTrue("allowNoBackup"),
-        spec.choice("existingRecords", ExistingRecords.values(), ExistingRecords::text)
-            .orElse(ExistingRecords.FAIL),
+        spec.choice("existingRecords", ExistingRecords.values()).orElse(ExistingRecords.FAIL),
         spec.list("namespaces").texts(),
         spec.list("sets").texts(),
         BackupJobSettings.read(spec.map("job")),

@@ -1,30 +1,19 @@
 package io.acko.domain.status;
 
-import java.util.stream.Stream;
+import io.acko.domain.json.ApiEnum;
 
 /** The value of {@code status.phase} of a backup or restore. */
-public enum BackupPhase {
+public enum BackupPhase implements ApiEnum {
   /** Waits for the cluster, for another backup or restore, or for the next attempt. */
-  PENDING("Pending"),
+  PENDING,
   /** A Job reads or writes the cluster's records. */
-  RUNNING("Running"),
-  COMPLETED("Completed"),
+  RUNNING,
+  COMPLETED,
   /** The circuit breaker is open. A spec change or the force annotation starts a new attempt. */
-  FAILED("Failed");
-
-  private final String text;
-
-  BackupPhase(String text) {
-    this.text = text;
-  }
-
-  /** Returns the name used in the Kubernetes API. */
-  public String text() {
-    return text;
-  }
+  FAILED;
 
   /** Parses a phase. Returns {@link #PENDING} for unknown text. */
   public static BackupPhase of(String text) {
-    return Stream.of(values()).filter(phase -> phase.text.equals(text)).findAny().orElse(PENDING);
+    return ApiEnum.parse(values(), text).orElse(PENDING);
   }
 }

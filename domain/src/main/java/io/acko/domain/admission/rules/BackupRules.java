@@ -185,7 +185,7 @@ final class BackupRules {
                   "spec.existingRecords",
                   "'{}' is not known",
                   "use Fail, Keep or Overwrite",
-                  FieldCheck.ifNotOneOf(ExistingRecords.values(), ExistingRecords::text))
+                  FieldCheck.ifNotOneOf(ExistingRecords.values()))
               .forKinds(RESTORE),
           ValidationRule.error(
                   "restore-set-malformed",

@@ -31,8 +31,8 @@ public sealed interface JobResult {
   record RestoredNamespace(String name, long written, long expired, long existed) {}
 
   /**
-   * The good backups of a schedule, oldest first. A termination message is limited to 4 KiB, so the
-   * list may lack the newer ones.
+   * The superseded and then the good backups of a schedule, oldest first. A termination message is
+   * limited to 4 KiB, so the list may lack the newer ones.
    *
    * @param completeCount their number, including those that are not listed
    * @param unconfirmed the newest backup of the cluster, unless it is good

@@ -70,8 +70,7 @@ final class JobScripts {
    * the path is a file, and the response to that request has no error code.
    *
    * <p>{@code checksums} reads the data files of backup {@code $id} into the file {@code actual}.
-   * {@code remove ID} deletes the owner file last, so that the next backup finds the remains of an
-   * interrupted deletion.
+   * {@code remove ID} deletes the owner file last, so that an interrupted deletion can be repeated.
    */
   private static final String STORE =
       COMMON
@@ -81,7 +80,7 @@ final class JobScripts {
             : >listing
             if [ "$KIND" = pvc ] && ls "$STORE" 2>&1 >/dev/null | grep -q 'No such file'; then return; fi
             run "list $URL" rclone lsf "$STORE/" --recursive --max-depth 2 --files-only \\
-              --include "/$1/manifest.json" --include "/$1/owner.*" --include "/$1/confirmed"
+              --include "/$1/manifest.json" --include "/$1/owner.*" --include "/$1/state.*"
             sed -nE '\\,^ID_PATTERN/,p' out | sort -t / -k 1,1 >listing
           }
           having() { awk -F / -v file="$1" '$2 == file { print $1 }' listing; }
@@ -105,8 +104,8 @@ final class JobScripts {
    * backup with which the state began. The state is {@code Good}, {@code Damaged}, or the reason
    * why a person has to confirm the backup (ADR 0092).
    *
-   * <p>It first confirms the backup {@code $CONFIRM}, the earlier ones, and the later ones that
-   * only continue it.
+   * <p>It first confirms the backup {@code $CONFIRM} and the later ones that only continue it.
+   * Earlier unconfirmed ones become {@code Superseded}: retention deletes them first.
    */
   private static final String HISTORY =
       STORE
@@ -114,28 +113,32 @@ final class JobScripts {
           read_manifests() {
             list '[0-9]*'
             mkdir -p manifests
+            soon=$(date -u -d "@$(($(date +%s) + 3600))" +%Y%m%d%H%M%S)
             [ ! -s listing ] ||
               run "read the manifests in $URL" rclone copy "$STORE/" manifests --max-depth 2 --include '/[0-9]*/manifest.json'
             having manifest.json | while read -r one; do
+              [ "$(echo "${one%%Z*}" | tr -d T)" -lt "$soon" ] || { echo "$one - DatedInFuture - -"; continue; }
               is_sealed "manifests/$one/manifest.json" || { echo "$one - Damaged - -"; continue; }
-              awk -F '"' -v id="$one" -v confirmed="$(grep -xF "$one/confirmed" listing)" '
+              awk -F '"' -v id="$one" -v decided="$(sed -n "s,^$one/state[.],,p" listing | sort | head -n 1)" '
                 $2 == "backup" { for (i = 4; i < NF; i++) if ($i == "name" && $(i + 1) == ":") counts = counts $(i + 2) $(i + 5) }
                 $2 == "lineage" { for (i = 4; i < NF; i += 4) of[$i] = $(i + 2) }
-                END { print id, of["cluster"], confirmed ? "Good" : of["state"], of["line"], counts, of["clusterUID"], of["noLossSince"], of["stateSince"] }
+                END { print id, of["cluster"], decided ? decided : of["state"], of["line"], counts, of["clusterUID"], of["noLossSince"], of["stateSince"] }
               ' "manifests/$one/manifest.json"
             done >history
           }
           read_history() {
             read_manifests
-            [ -n "${CONFIRM:-}" ] && grep -qxF "$CONFIRM/manifest.json" listing || return 0
+            grep -qF "${CONFIRM:-none} $CLUSTER " history || return 0
             echo "$CONFIRM" >confirmed
-            awk '$2 == ENVIRON["CLUSTER"] && $3 != "Good" && $8 <= ENVIRON["CONFIRM"] { print $1 }' history | sort -r >confirming
+            awk -v id="$CONFIRM" '$2 == ENVIRON["CLUSTER"] && $3 != "Good" && $3 != "Superseded" && $8 <= id {
+              print $1 "/state." ($1 < id ? "Superseded" : "Good")
+            }' history | sort -r >confirming
             while read -r one; do
-              run "confirm $URL/$one" rclone copyto --no-check-dest confirmed "$STORE/$one/confirmed"
+              run "confirm $URL/$one" rclone copyto --no-check-dest confirmed "$STORE/$one"
             done <confirming
             read_manifests
           }
-          good() { awk '$2 == ENVIRON["CLUSTER"] && $3 == "Good" { print $1 }' history; }
+          in_state() { awk -v state="$1" '$2 == ENVIRON["CLUSTER"] && $3 == state { print $1 }' history; }
           unconfirmed() { awk '$2 == ENVIRON["CLUSTER"] { last = $3 == "Good" ? "" : $1 " " $3 } END { print last }' history; }
           """;
 
@@ -186,7 +189,8 @@ final class JobScripts {
   /**
    * Finds wrong credentials before the scan starts. The listing comes first, because some stores
    * create a missing bucket on the first write. The owner file lets the next attempt delete the
-   * files of this one. Credentials that may not delete still back up.
+   * files of this one. A directory before the last complete backup has only lost its manifest, and
+   * stays. Credentials that may not delete still back up.
    */
   static final String PREPARE =
       STORE
@@ -194,8 +198,9 @@ final class JobScripts {
           id=$ID_PREFIX-${POD_UID%%-*}
           echo "$id" >id
           list '[0-9]*'
-          for failed in $(having "$OWNER_FILE"); do
-            grep -qxF "$failed/manifest.json" listing || (remove "$failed") ||
+          for failed in $(having "$OWNER_FILE" | sort -r); do
+            if grep -qxF "$failed/manifest.json" listing; then break; fi
+            (remove "$failed") ||
               warn "The files of the failed attempt $failed cannot be deleted"
           done
           : >"$REPORT"
@@ -231,9 +236,10 @@ final class JobScripts {
             fi
             echo "$namespace $records $indexes $udfs $files $bytes" >>counts
             dropped=$(absctl backup -n "$namespace" -h "$NODES" -o - --max-records 10000 --no-indexes --no-udfs 2>/dev/null |
-              head -c 64000000 | sed -n 's/^- N //p' | sort -u | head -n 5 | tr '\\n' ' ')
-            [ -z "$dropped" ] ||
-              warn "The backup lacks values of these bins of namespace $namespace, because absctl cannot read objects that a client serialized: ${dropped% }"
+              head -c 64000000 | awk '/^- N / { bins++ } END { if (NR) print bins + 0 }')
+            [ -n "$dropped" ] || [ "$records" = 0 ] || warn "Namespace $namespace could not be checked for serialized objects"
+            [ "${dropped:-0}" = 0 ] ||
+              warn "The backup lacks at least $dropped bins of namespace $namespace, because absctl cannot read objects that a client serialized"
           done
           """;
 
@@ -346,7 +352,7 @@ final class JobScripts {
             : >history
           else
             read_history
-            id=$({ good; awk '$3 == "Damaged" { print $1 }' history; } | sort | tail -n 1)
+            id=$({ in_state Good; awk '$3 == "Damaged" { print $1 }' history; } | sort | tail -n 1)
             [ -n "$id" ] || [ ! -s history ] ||
               fail BackupNotFound "$URL has no good backup of cluster $CLUSTER. To restore another, set backupId; the newest is $(awk 'END { print $1, "of cluster", $2 }' history)"
           fi
@@ -446,12 +452,14 @@ final class JobScripts {
           succeed Restored "\\"namespaces\\":[$restored],$(warnings)"
           """;
 
-  /** Writes the good backups that a schedule has taken of its cluster to {@code complete}. */
+  /** Writes the backups that a schedule may delete, in that order, to {@code complete}. */
   private static final String READ_SCHEDULE =
       HISTORY
           + """
           read_history
-          { having "$OWNER_FILE"; good; } | sort | uniq -d >complete
+          for state in Superseded Good; do
+            { having "$OWNER_FILE"; in_state $state; } | sort | uniq -d
+          done >complete
           """;
 
   /** Thirty ids of the greatest length fit into a termination message. */

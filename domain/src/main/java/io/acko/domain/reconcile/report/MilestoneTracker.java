@@ -33,6 +33,8 @@ final class MilestoneTracker {
         before
             .stallStart()
             .filter(start -> !start.isAfter(now))
+            // Each attempt to end the stall gets this much time.
+            .filter(start -> now.isBefore(start.plus(StalledMigrations.STALL_THRESHOLD)))
             .or(() -> Optional.of(now))
             .filter(_ -> StalledMigrations.isStalled(input.observed())),
         lossTime(input).or(before::noLossSince).or(() -> Optional.of(now)),

@@ -100,9 +100,8 @@ final class JobContainers {
   }
 
   private Optional<String> prepare() {
-    owned()
-        .filter(id -> !store.complete().contains(id))
-        .toList()
+    owned().toList().reversed().stream()
+        .takeWhile(id -> !store.complete().contains(id))
         .forEach(store.directories()::remove);
     variables.put(
         "BACKUP_ID", variable("ID_PREFIX") + "-" + JsonDigest.of(pod.uid().text()).substring(0, 8));
@@ -240,7 +239,11 @@ final class JobContainers {
 
   private Optional<String> list() {
     store.confirm(variable("CONFIRM"));
-    List<String> complete = owned().filter(store.good()::contains).toList();
+    List<String> complete =
+        Lineage.DECIDED.stream()
+            .flatMap(state -> owned().filter(id -> store.state(id).equals(state)))
+            .filter(store.complete()::contains)
+            .toList();
     return report(
         "Listed",
         JsonObject.build()

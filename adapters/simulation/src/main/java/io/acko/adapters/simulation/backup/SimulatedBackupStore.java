@@ -34,6 +34,9 @@ public final class SimulatedBackupStore {
   record Lineage(String state, String since, String clusterUid, String noLossSince) {
     static final String GOOD = "Good";
 
+    /** The states that retention may delete, in that order. */
+    static final List<String> DECIDED = List.of("Superseded", GOOD);
+
     Lineage interrupted(String why, String id) {
       return new Lineage(why, id, clusterUid, noLossSince);
     }
@@ -59,8 +62,11 @@ public final class SimulatedBackupStore {
   void confirm(String id) {
     if (complete().contains(id)) {
       lineages.replaceAll(
-          (_, one) ->
-              one.since().compareTo(id) <= 0 ? one.interrupted(Lineage.GOOD, one.since()) : one);
+          (other, one) ->
+              one.since().compareTo(id) > 0 || Lineage.DECIDED.contains(one.state())
+                  ? one
+                  : one.interrupted(
+                      other.compareTo(id) < 0 ? "Superseded" : Lineage.GOOD, one.since()));
     }
   }
 

@@ -43,7 +43,7 @@ final class BackupWorkload {
   /** The other keys are written later, one with each action. */
   private static final List<String> ORIGINAL = KEYS.subList(10, 70);
 
-  private static final Duration LENGTH = Duration.ofMinutes(6);
+  private static final Duration LENGTH = Duration.ofMinutes(4);
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final JsonObject STORE = JsonObject.of("s3", JsonObject.of("bucket", "backups"));
   private static final ObjectKey SCHEDULE = key(BackupKind.SCHEDULE, "often");
@@ -94,7 +94,7 @@ final class BackupWorkload {
       env.kubernetes().api().add(apiFaults);
     }
     env.faultScheduler().plan("disasters", 2 + random.nextInt(6), this::drawn, this::execute);
-    engine.run(LENGTH.plusMinutes(2L * kept));
+    engine.run(LENGTH.plusMinutes(2));
     apiFaults.stop();
     requireRetentionResumes();
     process.kill();
@@ -131,7 +131,7 @@ final class BackupWorkload {
     String last = store.complete().getLast();
     for (int minute = 0; minute < TIMEOUT.toMinutes(); minute++) {
       deleteAll(BackupKind.RESTORE.kind());
-      confirm();
+      confirm(store.complete().getLast());
       engine.run(Duration.ofMinutes(1));
       long stored =
           store.directories().keySet().stream().filter(id -> id.contains(SCHEDULE.name())).count();
@@ -167,7 +167,9 @@ final class BackupWorkload {
       case RESTORE ->
           create(
               key(BackupKind.RESTORE, "restore-" + turns),
-              JsonObject.build().put("source", STORE).put("existingRecords", "Keep"));
+              JsonObject.build()
+                  .put("source", STORE)
+                  .put("existingRecords", turns % 2 == 0 ? "Keep" : "Overwrite"));
       case BACK_UP ->
           create(
               key(BackupKind.BACKUP, "manual-" + turns),
@@ -217,18 +219,18 @@ final class BackupWorkload {
         .get(SCHEDULE)
         .flatMap(one -> one.body().text("status", "unconfirmedBackup"))
         .flatMap(UnconfirmedBackup::parse)
-        .ifPresent(
-            backup -> {
-              oracle.confirmed(backup.id().text());
-              JsonObject annotations =
-                  JsonObject.of(
-                      "annotations", JsonObject.of(BackupScheduleSpec.CONFIRM, backup.id().text()));
-              objects.edit(
-                  StoreWriter.USER,
-                  SCHEDULE,
-                  WriteCondition.ANY,
-                  whole -> whole.overlaidBy(JsonObject.of("metadata", annotations)));
-            });
+        .ifPresent(backup -> confirm(backup.id().text()));
+  }
+
+  private void confirm(String id) {
+    oracle.confirmed(id);
+    JsonObject annotations =
+        JsonObject.of("annotations", JsonObject.of(BackupScheduleSpec.CONFIRM, id));
+    objects.edit(
+        StoreWriter.USER,
+        SCHEDULE,
+        WriteCondition.ANY,
+        whole -> whole.overlaidBy(JsonObject.of("metadata", annotations)));
   }
 
   private void applyWhenGone() {

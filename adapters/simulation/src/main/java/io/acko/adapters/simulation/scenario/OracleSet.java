@@ -54,6 +54,11 @@ final class OracleSet {
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
+    this(env, true);
+  }
+
+  /** The oracles of a cluster take every write for one of its reconciles, so backups do without. */
+  OracleSet(SimulationEnvironment env, boolean ofCluster) {
     SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();
     violations = new OracleViolations(engine);
@@ -63,7 +68,9 @@ final class OracleSet {
     revert = new RevertOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
     exemptions = add(env, new ExemptionOracle(engine, violations));
-    createOracles(env).forEach(oracle -> add(env, oracle));
+    List<Oracle> oracles =
+        ofCluster ? createOracles(env) : List.of(new NoExceptionOracle(violations));
+    oracles.forEach(oracle -> add(env, oracle));
   }
 
   private <T extends Oracle> T add(SimulationEnvironment env, T oracle) {

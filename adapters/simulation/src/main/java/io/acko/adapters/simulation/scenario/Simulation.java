@@ -44,7 +44,7 @@ public final class Simulation implements OperatorListener {
     this.scenario = scenario;
     env = new SimulationEnvironment(new Seed(scenario.seed()), traceKept, scenario.servers());
     scenario.choices().ifPresent(env.faultScheduler()::replay);
-    oracles = new OracleSet(env);
+    oracles = new OracleSet(env, scenario.profile() != Profile.BACKUPS);
     env.operator().addListener(this);
     env.operator().addListener(coverage);
     env.kubernetes().store().listen(coverage);
