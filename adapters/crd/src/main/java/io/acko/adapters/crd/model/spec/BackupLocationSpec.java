@@ -22,5 +22,6 @@ record BackupLocationSpec(
           + " && has(self.pvc.prefix) == has(oldSelf.pvc.prefix)"
           + " && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))"
           + " && has(self.azure) == has(oldSelf.azure) && (!has(self.azure) || (self.azure.container == oldSelf.azure.container"
-          + " && self.azure.?prefix == oldSelf.azure.?prefix))";
+          + " && has(self.azure.prefix) == has(oldSelf.azure.prefix)"
+          + " && (!has(self.azure.prefix) || self.azure.prefix == oldSelf.azure.prefix)))";
 }
