@@ -71,6 +71,7 @@
     <awaitility.version>4.4.0</awaitility.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <selenium.version>4.53.0</selenium.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
   </properties>
 

@@ -68,7 +68,11 @@ jobs:
           distribution: temurin
           java-version: 25
       - name: Build the image for amd64 and arm64
-        run: mvn -pl bootstrap -am -Prelease -DskipTests package
+        run: |
+          base=$(sed -n 's|.*<image.base>\(.*\)</image.base>|\1|p' bootstrap/pom.xml)
+          base=$base@$(docker buildx imagetools inspect "$base" --format '{{json .Manifest}}' | jq -er .digest)
+          mvn -pl bootstrap -am -Prelease -DskipTests package -Dimage.base="$base"
+          echo "$base" >bootstrap/target/release/base-image
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: image

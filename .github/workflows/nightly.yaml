@@ -43,6 +43,25 @@ jobs:
             */target/*-reports/
             adapters/*/target/*-reports/
 
+  scan:
+    name: Scan the image for vulnerabilities
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: mvn --batch-mode -pl bootstrap -am -DskipTests package jib:buildTar
+      - run: micromamba create --yes --prefix "$RUNNER_TEMP/scanner" --channel conda-forge grype
+      - run: '"$RUNNER_TEMP/scanner/bin/grype" docker-archive:bootstrap/target/acko-image.tar --only-fixed --fail-on high'
+
   soak:
     name: Soak on real servers
     runs-on: ubuntu-24.04

@@ -98,6 +98,10 @@ grafanaDashboard:
 networkPolicy:
   # -- Allows ingress to the operator only on the webhook and telemetry ports. Egress is not restricted.
   enabled: false
+  # -- NetworkPolicy peers that may reach the metrics and the probes; all if empty. The kubelet always may. The status page is reachable only by port forwarding.
+  metricsClients: []
+  # -- NetworkPolicy peers that may reach the webhook, such as the `ipBlock` of the API servers; all if empty.
+  webhookClients: []
 
 podDisruptionBudget:
   # -- Creates a PDB for the operator's pods.

@@ -400,8 +400,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: maerospikeclustertemplate.kb.io
     clientConfig:
       service:
@@ -421,8 +421,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
 ---
 # Source: acko/templates/webhook.yaml
 apiVersion: admissionregistration.k8s.io/v1
@@ -453,8 +453,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikeclustertemplate.kb.io
     clientConfig:
       service:
@@ -474,8 +474,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikebackup.kb.io
     clientConfig:
       service:
@@ -495,8 +495,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikerestore.kb.io
     clientConfig:
       service:
@@ -516,8 +516,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikebackupschedule.kb.io
     clientConfig:
       service:
@@ -537,8 +537,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: daerospikecluster.kb.io
     clientConfig:
       service:

@@ -6,7 +6,9 @@ metadata:
 spec:
   size: 3
   image: aerospike:ce-8.1.2.5
-  networkPolicyConfig: {enabled: true, type: kubernetes}
+  networkPolicyConfig: {enabled: true
+  allowedClients:
+    - podSelector: {} # every pod of this namespace, type: kubernetes}
   podSpec:
     aerospikeContainer:
       resources:

@@ -67,6 +67,6 @@ admissionReviewVersions: [v1]
 {{- define "acko.notDeleting" -}}
 # Skipped during deletion, so that finalizers can be removed while the webhook is down.
 matchConditions:
-  - name: is-not-being-deleted
-    expression: "!has(object.metadata.deletionTimestamp)"
+  - name: is-not-only-finalized
+    expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
 {{- end -}}

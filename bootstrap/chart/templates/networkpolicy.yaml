@@ -15,7 +15,16 @@ spec:
   ingress:
     - ports:
         - port: telemetry
-        {{- if .Values.webhook.enabled }}
+      {{- with .Values.networkPolicy.metricsClients }}
+      from:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- if .Values.webhook.enabled }}
+    - ports:
         - port: webhook
-        {{- end }}
+      {{- with .Values.networkPolicy.webhookClients }}
+      from:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- end }}
 {{- end }}

@@ -51,6 +51,7 @@ spec:
               clusterName:
                 description: "Name of the AerospikeCluster to back up, in the same\
                   \ namespace."
+                maxLength: 4096
                 type: "string"
               destination:
                 description: "Where the backup is stored. Deleting the AerospikeBackup\
@@ -62,16 +63,20 @@ spec:
                     properties:
                       container:
                         description: "Name of the container, which must exist."
+                        maxLength: 4096
                         type: "string"
                       credentialsSecretName:
                         description: "Secret with the keys AZURE_STORAGE_ACCOUNT and\
                           \ AZURE_STORAGE_KEY."
+                        maxLength: 4096
                         type: "string"
                       endpoint:
                         description: "URL of the account, such as https://NAME.blob.core.windows.net."
+                        maxLength: 4096
                         type: "string"
                       prefix:
                         description: "Directory in the container."
+                        maxLength: 4096
                         type: "string"
                     required:
                     - "container"
@@ -83,10 +88,12 @@ spec:
                     properties:
                       claimName:
                         description: "Name of a PVC in the same namespace."
+                        maxLength: 4096
                         type: "string"
                       prefix:
                         description: "Directory on the volume. Each backup is a subdirectory\
                           \ of it. Use a separate one for each cluster."
+                        maxLength: 4096
                         type: "string"
                     required:
                     - "claimName"
@@ -97,26 +104,32 @@ spec:
                     properties:
                       bucket:
                         description: "Name of the bucket, which must exist."
+                        maxLength: 4096
                         type: "string"
                       caSecretName:
                         description: "Secret with the key ca.crt, if the store has\
                           \ a private CA."
+                        maxLength: 4096
                         type: "string"
                       credentialsSecretName:
                         description: "Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\
                           \ Only the Job reads it. Without it, the Job uses the workload\
                           \ identity of job.serviceAccountName."
+                        maxLength: 4096
                         type: "string"
                       endpoint:
                         description: "URL of the store, for example https://s3.example.org.\
                           \ Defaults to AWS."
+                        maxLength: 4096
                         type: "string"
                       prefix:
                         description: "Directory in the bucket. Each backup is a subdirectory\
                           \ of it. Use a separate one for each cluster."
+                        maxLength: 4096
                         type: "string"
                       region:
                         description: "Region of the bucket."
+                        maxLength: 4096
                         type: "string"
                     required:
                     - "bucket"
@@ -132,14 +145,16 @@ spec:
                     \ == oldSelf.pvc.claimName && has(self.pvc.prefix) == has(oldSelf.pvc.prefix)\
                     \ && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))\
                     \ && has(self.azure) == has(oldSelf.azure) && (!has(self.azure)\
-                    \ || (self.azure.container == oldSelf.azure.container && self.azure.?prefix\
-                    \ == oldSelf.azure.?prefix))"
+                    \ || (self.azure.container == oldSelf.azure.container && has(self.azure.prefix)\
+                    \ == has(oldSelf.azure.prefix) && (!has(self.azure.prefix) ||\
+                    \ self.azure.prefix == oldSelf.azure.prefix)))"
               job:
                 description: "Settings of the Jobs."
                 properties:
                   absctlImage:
                     description: "Image of absctl, which reads and writes the records.\
                       \ The default depends on the operator version."
+                    maxLength: 4096
                     type: "string"
                   activeDeadlineSeconds:
                     description: "Time limit of one attempt in seconds. Defaults to\
@@ -232,9 +247,11 @@ spec:
                     items:
                       properties:
                         name:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                   metadata:
                     description: "Labels and annotations of the pod."
@@ -265,6 +282,7 @@ spec:
                   rcloneImage:
                     description: "Image of rclone, which handles checksums, manifests\
                       \ and deletions. The default depends on the operator version."
+                    maxLength: 4096
                     type: "string"
                   recordsPerSecond:
                     description: "Rate limit in records per second. Defaults to none."
@@ -279,11 +297,14 @@ spec:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             request:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       limits:
                         additionalProperties:
@@ -308,8 +329,10 @@ spec:
                       appArmorProfile:
                         properties:
                           localhostProfile:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -317,6 +340,7 @@ spec:
                         format: "int64"
                         type: "integer"
                       fsGroupChangePolicy:
+                        maxLength: 4096
                         type: "string"
                       runAsGroup:
                         format: "int64"
@@ -327,24 +351,31 @@ spec:
                         format: "int64"
                         type: "integer"
                       seLinuxChangePolicy:
+                        maxLength: 4096
                         type: "string"
                       seLinuxOptions:
                         properties:
                           level:
+                            maxLength: 4096
                             type: "string"
                           role:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                           user:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
                       seccompProfile:
                         properties:
                           localhostProfile:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -352,28 +383,36 @@ spec:
                         items:
                           format: "int64"
                           type: "integer"
+                        maxItems: 1024
                         type: "array"
                       supplementalGroupsPolicy:
+                        maxLength: 4096
                         type: "string"
                       sysctls:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             value:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       windowsOptions:
                         properties:
                           gmsaCredentialSpec:
+                            maxLength: 4096
                             type: "string"
                           gmsaCredentialSpecName:
+                            maxLength: 4096
                             type: "string"
                           hostProcess:
                             type: "boolean"
                           runAsUserName:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -381,6 +420,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:
                     description: "Service account of the pod, for workload identity."
+                    maxLength: 4096
                     type: "string"
                   tolerations:
                     description: "Tolerations of the pod. Defaults to those of the\
@@ -388,18 +428,23 @@ spec:
                     items:
                       properties:
                         effect:
+                          maxLength: 4096
                           type: "string"
                         key:
+                          maxLength: 4096
                           type: "string"
                         operator:
+                          maxLength: 4096
                           type: "string"
                         tolerationSeconds:
                           format: "int64"
                           type: "integer"
                         value:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                 type: "object"
             required:

@@ -78,13 +78,16 @@ spec:
                       properties:
                         name:
                           description: "Name of the role."
+                          maxLength: 4096
                           minLength: 1
                           type: "string"
                         privileges:
                           description: "Privileges in the form CODE, CODE.NAMESPACE\
                             \ or CODE.NAMESPACE.SET."
                           items:
+                            maxLength: 4096
                             type: "string"
+                          maxItems: 1024
                           minItems: 1
                           type: "array"
                         readQuota:
@@ -97,7 +100,9 @@ spec:
                           description: "IP addresses and CIDR ranges from which the\
                             \ role's users may connect."
                           items:
+                            maxLength: 4096
                             type: "string"
+                          maxItems: 1024
                           type: "array"
                         writeQuota:
                           description: "Write quota in records per second; 0 means\
@@ -109,6 +114,7 @@ spec:
                       - "name"
                       - "privileges"
                       type: "object"
+                    maxItems: 1024
                     type: "array"
                   users:
                     description: "Users and their roles."
@@ -116,17 +122,21 @@ spec:
                       properties:
                         name:
                           description: "Name of the user."
+                          maxLength: 4096
                           minLength: 1
                           type: "string"
                         roles:
                           description: "Roles of the user."
                           items:
+                            maxLength: 4096
                             type: "string"
+                          maxItems: 1024
                           minItems: 1
                           type: "array"
                         secretName:
                           description: "Name of a Secret in the cluster's namespace\
                             \ with the key password. The operator does not read it."
+                          maxLength: 4096
                           minLength: 1
                           type: "string"
                       required:
@@ -134,6 +144,7 @@ spec:
                       - "roles"
                       - "secretName"
                       type: "object"
+                    maxItems: 1024
                     type: "array"
                 type: "object"
               aerospikeConfig:
@@ -174,19 +185,25 @@ spec:
                     description: "Additional networks for the access address. Accepted\
                       \ for compatibility with ACKO; has no effect."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   customAlternateAccessNetworkNames:
                     description: "Additional networks for the alternate address. Accepted\
                       \ for compatibility with ACKO; has no effect."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   customFabricNetworkNames:
                     description: "Additional networks for fabric traffic. Accepted\
                       \ for compatibility with ACKO; has no effect."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   fabricType:
                     default: "pod"
@@ -206,10 +223,12 @@ spec:
                   egress:
                     description: "Egress limit in bits per second, for example 1G.\
                       \ A change causes a rolling restart."
+                    maxLength: 4096
                     type: "string"
                   ingress:
                     description: "Ingress limit in bits per second, for example 1G.\
                       \ A change causes a rolling restart."
+                    maxLength: 4096
                     type: "string"
                 type: "object"
               bootstrap:
@@ -221,6 +240,7 @@ spec:
                     description: "The directory of one backup, which must exist. Defaults\
                       \ to the last good backup of a cluster with this name and namespace,\
                       \ if there is one."
+                    maxLength: 4096
                     type: "string"
                   job:
                     description: "Settings of the restore's Jobs."
@@ -228,6 +248,7 @@ spec:
                       absctlImage:
                         description: "Image of absctl, which reads and writes the\
                           \ records. The default depends on the operator version."
+                        maxLength: 4096
                         type: "string"
                       activeDeadlineSeconds:
                         description: "Time limit of one attempt in seconds. Defaults\
@@ -320,9 +341,11 @@ spec:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       metadata:
                         description: "Labels and annotations of the pod."
@@ -353,6 +376,7 @@ spec:
                       rcloneImage:
                         description: "Image of rclone, which handles checksums, manifests\
                           \ and deletions. The default depends on the operator version."
+                        maxLength: 4096
                         type: "string"
                       recordsPerSecond:
                         description: "Rate limit in records per second. Defaults to\
@@ -368,11 +392,14 @@ spec:
                             items:
                               properties:
                                 name:
+                                  maxLength: 4096
                                   type: "string"
                                 request:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           limits:
                             additionalProperties:
@@ -397,8 +424,10 @@ spec:
                           appArmorProfile:
                             properties:
                               localhostProfile:
+                                maxLength: 4096
                                 type: "string"
                               type:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -406,6 +435,7 @@ spec:
                             format: "int64"
                             type: "integer"
                           fsGroupChangePolicy:
+                            maxLength: 4096
                             type: "string"
                           runAsGroup:
                             format: "int64"
@@ -416,24 +446,31 @@ spec:
                             format: "int64"
                             type: "integer"
                           seLinuxChangePolicy:
+                            maxLength: 4096
                             type: "string"
                           seLinuxOptions:
                             properties:
                               level:
+                                maxLength: 4096
                                 type: "string"
                               role:
+                                maxLength: 4096
                                 type: "string"
                               type:
+                                maxLength: 4096
                                 type: "string"
                               user:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
                           seccompProfile:
                             properties:
                               localhostProfile:
+                                maxLength: 4096
                                 type: "string"
                               type:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -441,28 +478,36 @@ spec:
                             items:
                               format: "int64"
                               type: "integer"
+                            maxItems: 1024
                             type: "array"
                           supplementalGroupsPolicy:
+                            maxLength: 4096
                             type: "string"
                           sysctls:
                             items:
                               properties:
                                 name:
+                                  maxLength: 4096
                                   type: "string"
                                 value:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           windowsOptions:
                             properties:
                               gmsaCredentialSpec:
+                                maxLength: 4096
                                 type: "string"
                               gmsaCredentialSpecName:
+                                maxLength: 4096
                                 type: "string"
                               hostProcess:
                                 type: "boolean"
                               runAsUserName:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -470,6 +515,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                       serviceAccountName:
                         description: "Service account of the pod, for workload identity."
+                        maxLength: 4096
                         type: "string"
                       tolerations:
                         description: "Tolerations of the pod. Defaults to those of\
@@ -477,25 +523,32 @@ spec:
                         items:
                           properties:
                             effect:
+                              maxLength: 4096
                               type: "string"
                             key:
+                              maxLength: 4096
                               type: "string"
                             operator:
+                              maxLength: 4096
                               type: "string"
                             tolerationSeconds:
                               format: "int64"
                               type: "integer"
                             value:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                     type: "object"
                   namespaces:
                     description: "Aerospike namespaces to restore. Defaults to all\
                       \ in the backup."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   restoreFrom:
                     description: "The destination to which the backups were written."
@@ -506,16 +559,20 @@ spec:
                         properties:
                           container:
                             description: "Name of the container, which must exist."
+                            maxLength: 4096
                             type: "string"
                           credentialsSecretName:
                             description: "Secret with the keys AZURE_STORAGE_ACCOUNT\
                               \ and AZURE_STORAGE_KEY."
+                            maxLength: 4096
                             type: "string"
                           endpoint:
                             description: "URL of the account, such as https://NAME.blob.core.windows.net."
+                            maxLength: 4096
                             type: "string"
                           prefix:
                             description: "Directory in the container."
+                            maxLength: 4096
                             type: "string"
                         required:
                         - "container"
@@ -527,11 +584,13 @@ spec:
                         properties:
                           claimName:
                             description: "Name of a PVC in the same namespace."
+                            maxLength: 4096
                             type: "string"
                           prefix:
                             description: "Directory on the volume. Each backup is\
                               \ a subdirectory of it. Use a separate one for each\
                               \ cluster."
+                            maxLength: 4096
                             type: "string"
                         required:
                         - "claimName"
@@ -542,27 +601,33 @@ spec:
                         properties:
                           bucket:
                             description: "Name of the bucket, which must exist."
+                            maxLength: 4096
                             type: "string"
                           caSecretName:
                             description: "Secret with the key ca.crt, if the store\
                               \ has a private CA."
+                            maxLength: 4096
                             type: "string"
                           credentialsSecretName:
                             description: "Secret with the keys AWS_ACCESS_KEY_ID and\
                               \ AWS_SECRET_ACCESS_KEY. Only the Job reads it. Without\
                               \ it, the Job uses the workload identity of job.serviceAccountName."
+                            maxLength: 4096
                             type: "string"
                           endpoint:
                             description: "URL of the store, for example https://s3.example.org.\
                               \ Defaults to AWS."
+                            maxLength: 4096
                             type: "string"
                           prefix:
                             description: "Directory in the bucket. Each backup is\
                               \ a subdirectory of it. Use a separate one for each\
                               \ cluster."
+                            maxLength: 4096
                             type: "string"
                           region:
                             description: "Region of the bucket."
+                            maxLength: 4096
                             type: "string"
                         required:
                         - "bucket"
@@ -571,7 +636,9 @@ spec:
                   sets:
                     description: "Sets to restore. Defaults to all records."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                 required:
                 - "restoreFrom"
@@ -665,12 +732,15 @@ spec:
               image:
                 description: "Aerospike server image, also used for the operator's\
                   \ init container. A change causes a rolling restart."
+                maxLength: 4096
                 type: "string"
               k8sNodeBlockList:
                 description: "Names of Kubernetes nodes that must not run this cluster's\
                   \ pods. Pods on these nodes are moved one at a time."
                 items:
+                  maxLength: 4096
                   type: "string"
+                maxItems: 1024
                 type: "array"
               lifecycle:
                 description: "Deletion protection, canary restarts and hibernation."
@@ -680,6 +750,7 @@ spec:
                       \ a cluster with persistent storage may be downgraded. Without\
                       \ it, such a change of the image is rejected. Keep it until\
                       \ the rolling restart has completed."
+                    maxLength: 4096
                     type: "string"
                   cacheNamespaces:
                     description: "Aerospike namespaces whose records may be lost at\
@@ -687,7 +758,9 @@ spec:
                       \ waits to protect them, as if acko.io/allow-data-loss always\
                       \ named them."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   canary:
                     description: "Pause each rolling restart after the first pod until\
@@ -731,6 +804,7 @@ spec:
                       \ are deleted with the pod; other PVCs and hostPath volumes\
                       \ require the out-of-service taint on the node. By default,\
                       \ no pod is replaced."
+                    maxLength: 4096
                     type: "string"
                 type: "object"
               maintenanceWindows:
@@ -743,6 +817,7 @@ spec:
                       description: "Days on which the window starts, for example Saturday\
                         \ or Sat. Defaults to every day."
                       items:
+                        maxLength: 4096
                         type: "string"
                       maxItems: 7
                       type: "array"
@@ -754,6 +829,7 @@ spec:
                       type: "string"
                     start:
                       description: "Start time in UTC, for example 22:00."
+                      maxLength: 4096
                       pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
                       type: "string"
                   required:
@@ -851,6 +927,7 @@ spec:
                     description: "Image of the exporter. Set it to a current version:\
                       \ the default is ACKO's, which predates Aerospike 8 and is kept\
                       \ so that no pod restarts."
+                    maxLength: 4096
                     type: "string"
                   metricLabels:
                     additionalProperties:
@@ -890,11 +967,14 @@ spec:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             request:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       limits:
                         additionalProperties:
@@ -921,6 +1001,7 @@ spec:
                         type: "boolean"
                       interval:
                         description: "Scrape interval. Defaults to 30s."
+                        maxLength: 4096
                         type: "string"
                       labels:
                         additionalProperties:
@@ -933,6 +1014,83 @@ spec:
               networkPolicyConfig:
                 description: "Network policy for the cluster's pods."
                 properties:
+                  allowedClients:
+                    description: "Who may reach the client port, besides the cluster,\
+                      \ its Jobs and the operator. For new clusters it defaults to\
+                      \ all pods of the same namespace."
+                    items:
+                      properties:
+                        ipBlock:
+                          properties:
+                            cidr:
+                              maxLength: 4096
+                              type: "string"
+                            except:
+                              items:
+                                maxLength: 4096
+                                type: "string"
+                              maxItems: 1024
+                              type: "array"
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                        namespaceSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    maxLength: 4096
+                                    type: "string"
+                                  operator:
+                                    maxLength: 4096
+                                    type: "string"
+                                  values:
+                                    items:
+                                      maxLength: 4096
+                                      type: "string"
+                                    maxItems: 1024
+                                    type: "array"
+                                type: "object"
+                                x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
+                              type: "array"
+                            matchLabels:
+                              additionalProperties:
+                                type: "string"
+                              type: "object"
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                        podSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    maxLength: 4096
+                                    type: "string"
+                                  operator:
+                                    maxLength: 4096
+                                    type: "string"
+                                  values:
+                                    items:
+                                      maxLength: 4096
+                                      type: "string"
+                                    maxItems: 1024
+                                    type: "array"
+                                type: "object"
+                                x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
+                              type: "array"
+                            matchLabels:
+                              additionalProperties:
+                                type: "string"
+                              type: "object"
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                      type: "object"
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
+                    type: "array"
                   enabled:
                     description: "Create the network policy. Applied without a restart.\
                       \ Defaults to false."
@@ -970,7 +1128,9 @@ spec:
                         \ pods that exist when the operation starts. A pod that is\
                         \ recreated after that for any reason counts as restarted."
                       items:
+                        maxLength: 4096
                         type: "string"
+                      maxItems: 1024
                       type: "array"
                     refill:
                       description: "Restart the pods as with spec.lifecycle.onPlannedRestart:\
@@ -1006,6 +1166,7 @@ spec:
                                 type: "integer"
                               mode:
                                 description: "Heartbeat mode. Only mesh works in Kubernetes."
+                                maxLength: 4096
                                 type: "string"
                               timeout:
                                 description: "Number of missed heartbeats after which\
@@ -1051,19 +1212,25 @@ spec:
                         description: "Additional networks for the access address.\
                           \ Accepted for compatibility with ACKO; has no effect."
                         items:
+                          maxLength: 4096
                           type: "string"
+                        maxItems: 1024
                         type: "array"
                       customAlternateAccessNetworkNames:
                         description: "Additional networks for the alternate address.\
                           \ Accepted for compatibility with ACKO; has no effect."
                         items:
+                          maxLength: 4096
                           type: "string"
+                        maxItems: 1024
                         type: "array"
                       customFabricNetworkNames:
                         description: "Additional networks for fabric traffic. Accepted\
                           \ for compatibility with ACKO; has no effect."
                         items:
+                          maxLength: 4096
                           type: "string"
+                        maxItems: 1024
                         type: "array"
                       fabricType:
                         default: "pod"
@@ -1082,6 +1249,7 @@ spec:
                     type: "string"
                   image:
                     description: "Default Aerospike server image."
+                    maxLength: 4096
                     type: "string"
                   monitoring:
                     description: "Monitoring settings for clusters without spec.monitoring.\
@@ -1164,6 +1332,7 @@ spec:
                         description: "Image of the exporter. Set it to a current version:\
                           \ the default is ACKO's, which predates Aerospike 8 and\
                           \ is kept so that no pod restarts."
+                        maxLength: 4096
                         type: "string"
                       metricLabels:
                         additionalProperties:
@@ -1203,11 +1372,14 @@ spec:
                             items:
                               properties:
                                 name:
+                                  maxLength: 4096
                                   type: "string"
                                 request:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           limits:
                             additionalProperties:
@@ -1234,6 +1406,7 @@ spec:
                             type: "boolean"
                           interval:
                             description: "Scrape interval. Defaults to 30s."
+                            maxLength: 4096
                             type: "string"
                           labels:
                             additionalProperties:
@@ -1261,11 +1434,14 @@ spec:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             request:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       limits:
                         additionalProperties:
@@ -1298,29 +1474,39 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchFields:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -1329,6 +1515,7 @@ spec:
                                   type: "integer"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           requiredDuringSchedulingIgnoredDuringExecution:
                             properties:
@@ -1339,32 +1526,43 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchFields:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
+                                maxItems: 1024
                                 type: "array"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -1382,24 +1580,30 @@ spec:
                       podManagementPolicy:
                         description: "Whether a StatefulSet creates its pods one at\
                           \ a time (OrderedReady) or all at once (Parallel)."
+                        maxLength: 4096
                         type: "string"
                       tolerations:
                         description: "Tolerations of the pods."
                         items:
                           properties:
                             effect:
+                              maxLength: 4096
                               type: "string"
                             key:
+                              maxLength: 4096
                               type: "string"
                             operator:
+                              maxLength: 4096
                               type: "string"
                             tolerationSeconds:
                               format: "int64"
                               type: "integer"
                             value:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       topologySpreadConstraints:
                         description: "How pods are spread across zones or Kubernetes\
@@ -1412,15 +1616,20 @@ spec:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       operator:
+                                        maxLength: 4096
                                         type: "string"
                                       values:
                                         items:
+                                          maxLength: 4096
                                           type: "string"
+                                        maxItems: 1024
                                         type: "array"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 matchLabels:
                                   additionalProperties:
@@ -1430,7 +1639,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             matchLabelKeys:
                               items:
+                                maxLength: 4096
                                 type: "string"
+                              maxItems: 1024
                               type: "array"
                             maxSkew:
                               format: "int32"
@@ -1439,15 +1650,20 @@ spec:
                               format: "int32"
                               type: "integer"
                             nodeAffinityPolicy:
+                              maxLength: 4096
                               type: "string"
                             nodeTaintsPolicy:
+                              maxLength: 4096
                               type: "string"
                             topologyKey:
+                              maxLength: 4096
                               type: "string"
                             whenUnsatisfiable:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                     type: "object"
                   size:
@@ -1462,7 +1678,9 @@ spec:
                       accessModes:
                         description: "Access modes. Defaults to ReadWriteOnce."
                         items:
+                          maxLength: 4096
                           type: "string"
+                        maxItems: 1024
                         type: "array"
                       localPVRequired:
                         description: "Declares that the StorageClass must provide\
@@ -1490,9 +1708,11 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                       storageClassName:
                         description: "StorageClass name of the PVC."
+                        maxLength: 4096
                         type: "string"
                       volumeMode:
                         description: "Filesystem or Block. Defaults to Filesystem."
+                        maxLength: 4096
                         type: "string"
                     type: "object"
                 type: "object"
@@ -1590,11 +1810,14 @@ spec:
                             items:
                               properties:
                                 name:
+                                  maxLength: 4096
                                   type: "string"
                                 request:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           limits:
                             additionalProperties:
@@ -1620,8 +1843,10 @@ spec:
                           appArmorProfile:
                             properties:
                               localhostProfile:
+                                maxLength: 4096
                                 type: "string"
                               type:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -1629,17 +1854,22 @@ spec:
                             properties:
                               add:
                                 items:
+                                  maxLength: 4096
                                   type: "string"
+                                maxItems: 1024
                                 type: "array"
                               drop:
                                 items:
+                                  maxLength: 4096
                                   type: "string"
+                                maxItems: 1024
                                 type: "array"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
                           privileged:
                             type: "boolean"
                           procMount:
+                            maxLength: 4096
                             type: "string"
                           readOnlyRootFilesystem:
                             type: "boolean"
@@ -1654,32 +1884,41 @@ spec:
                           seLinuxOptions:
                             properties:
                               level:
+                                maxLength: 4096
                                 type: "string"
                               role:
+                                maxLength: 4096
                                 type: "string"
                               type:
+                                maxLength: 4096
                                 type: "string"
                               user:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
                           seccompProfile:
                             properties:
                               localhostProfile:
+                                maxLength: 4096
                                 type: "string"
                               type:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
                           windowsOptions:
                             properties:
                               gmsaCredentialSpec:
+                                maxLength: 4096
                                 type: "string"
                               gmsaCredentialSpecName:
+                                maxLength: 4096
                                 type: "string"
                               hostProcess:
                                 type: "boolean"
                               runAsUserName:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -1723,29 +1962,39 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchFields:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -1754,6 +2003,7 @@ spec:
                                   type: "integer"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           requiredDuringSchedulingIgnoredDuringExecution:
                             properties:
@@ -1764,32 +2014,43 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchFields:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
+                                maxItems: 1024
                                 type: "array"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
@@ -1808,15 +2069,20 @@ spec:
                                           items:
                                             properties:
                                               key:
+                                                maxLength: 4096
                                                 type: "string"
                                               operator:
+                                                maxLength: 4096
                                                 type: "string"
                                               values:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 1024
                                           type: "array"
                                         matchLabels:
                                           additionalProperties:
@@ -1826,11 +2092,15 @@ spec:
                                       x-kubernetes-preserve-unknown-fields: true
                                     matchLabelKeys:
                                       items:
+                                        maxLength: 4096
                                         type: "string"
+                                      maxItems: 1024
                                       type: "array"
                                     mismatchLabelKeys:
                                       items:
+                                        maxLength: 4096
                                         type: "string"
+                                      maxItems: 1024
                                       type: "array"
                                     namespaceSelector:
                                       properties:
@@ -1838,15 +2108,20 @@ spec:
                                           items:
                                             properties:
                                               key:
+                                                maxLength: 4096
                                                 type: "string"
                                               operator:
+                                                maxLength: 4096
                                                 type: "string"
                                               values:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 1024
                                           type: "array"
                                         matchLabels:
                                           additionalProperties:
@@ -1856,9 +2131,12 @@ spec:
                                       x-kubernetes-preserve-unknown-fields: true
                                     namespaces:
                                       items:
+                                        maxLength: 4096
                                         type: "string"
+                                      maxItems: 1024
                                       type: "array"
                                     topologyKey:
+                                      maxLength: 4096
                                       type: "string"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -1867,6 +2145,7 @@ spec:
                                   type: "integer"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           requiredDuringSchedulingIgnoredDuringExecution:
                             items:
@@ -1877,15 +2156,20 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchLabels:
                                       additionalProperties:
@@ -1895,11 +2179,15 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 matchLabelKeys:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 mismatchLabelKeys:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 namespaceSelector:
                                   properties:
@@ -1907,15 +2195,20 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchLabels:
                                       additionalProperties:
@@ -1925,12 +2218,16 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 namespaces:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 topologyKey:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -1947,15 +2244,20 @@ spec:
                                           items:
                                             properties:
                                               key:
+                                                maxLength: 4096
                                                 type: "string"
                                               operator:
+                                                maxLength: 4096
                                                 type: "string"
                                               values:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 1024
                                           type: "array"
                                         matchLabels:
                                           additionalProperties:
@@ -1965,11 +2267,15 @@ spec:
                                       x-kubernetes-preserve-unknown-fields: true
                                     matchLabelKeys:
                                       items:
+                                        maxLength: 4096
                                         type: "string"
+                                      maxItems: 1024
                                       type: "array"
                                     mismatchLabelKeys:
                                       items:
+                                        maxLength: 4096
                                         type: "string"
+                                      maxItems: 1024
                                       type: "array"
                                     namespaceSelector:
                                       properties:
@@ -1977,15 +2283,20 @@ spec:
                                           items:
                                             properties:
                                               key:
+                                                maxLength: 4096
                                                 type: "string"
                                               operator:
+                                                maxLength: 4096
                                                 type: "string"
                                               values:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 1024
                                           type: "array"
                                         matchLabels:
                                           additionalProperties:
@@ -1995,9 +2306,12 @@ spec:
                                       x-kubernetes-preserve-unknown-fields: true
                                     namespaces:
                                       items:
+                                        maxLength: 4096
                                         type: "string"
+                                      maxItems: 1024
                                       type: "array"
                                     topologyKey:
+                                      maxLength: 4096
                                       type: "string"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -2006,6 +2320,7 @@ spec:
                                   type: "integer"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                           requiredDuringSchedulingIgnoredDuringExecution:
                             items:
@@ -2016,15 +2331,20 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchLabels:
                                       additionalProperties:
@@ -2034,11 +2354,15 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 matchLabelKeys:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 mismatchLabelKeys:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 namespaceSelector:
                                   properties:
@@ -2046,15 +2370,20 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchLabels:
                                       additionalProperties:
@@ -2064,12 +2393,16 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 namespaces:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 topologyKey:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -2078,6 +2411,7 @@ spec:
                   dnsPolicy:
                     description: "DNS policy. Defaults to ClusterFirstWithHostNet\
                       \ if hostNetwork is true."
+                    maxLength: 4096
                     type: "string"
                   hostNetwork:
                     description: "Use the host's network namespace. Defaults to false."
@@ -2087,9 +2421,11 @@ spec:
                     items:
                       properties:
                         name:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                   initContainers:
                     description: "Init containers to run after the operator's own\
@@ -2177,16 +2513,19 @@ spec:
                               configMapRef:
                                 properties:
                                   name:
+                                    maxLength: 4096
                                     type: "string"
                                   optional:
                                     type: "boolean"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
                               prefix:
+                                maxLength: 4096
                                 type: "string"
                               secretRef:
                                 properties:
                                   name:
+                                    maxLength: 4096
                                     type: "string"
                                   optional:
                                     type: "boolean"
@@ -2194,10 +2533,13 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         image:
+                          maxLength: 4096
                           type: "string"
                         imagePullPolicy:
+                          maxLength: 4096
                           type: "string"
                         lifecycle:
                           properties:
@@ -2214,18 +2556,23 @@ spec:
                                 httpGet:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     httpHeaders:
                                       items:
                                         properties:
                                           name:
+                                            maxLength: 4096
                                             type: "string"
                                           value:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     path:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -2233,8 +2580,10 @@ spec:
                                       - type: "string"
                                       x-kubernetes-int-or-string: true
                                     protocol:
+                                      maxLength: 4096
                                       type: "string"
                                     scheme:
+                                      maxLength: 4096
                                       type: "string"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -2248,6 +2597,7 @@ spec:
                                 tcpSocket:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -2271,18 +2621,23 @@ spec:
                                 httpGet:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     httpHeaders:
                                       items:
                                         properties:
                                           name:
+                                            maxLength: 4096
                                             type: "string"
                                           value:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     path:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -2290,8 +2645,10 @@ spec:
                                       - type: "string"
                                       x-kubernetes-int-or-string: true
                                     protocol:
+                                      maxLength: 4096
                                       type: "string"
                                     scheme:
+                                      maxLength: 4096
                                       type: "string"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -2305,6 +2662,7 @@ spec:
                                 tcpSocket:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -2316,6 +2674,7 @@ spec:
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             stopSignal:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
@@ -2335,29 +2694,36 @@ spec:
                             grpc:
                               properties:
                                 mode:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   format: "int32"
                                   type: "integer"
                                 service:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             httpGet:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 httpHeaders:
                                   items:
                                     properties:
                                       name:
+                                        maxLength: 4096
                                         type: "string"
                                       value:
+                                        maxLength: 4096
                                         type: "string"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -2365,8 +2731,10 @@ spec:
                                   - type: "string"
                                   x-kubernetes-int-or-string: true
                                 protocol:
+                                  maxLength: 4096
                                   type: "string"
                                 scheme:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -2382,6 +2750,7 @@ spec:
                             tcpSocket:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -2399,6 +2768,7 @@ spec:
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
                         name:
+                          maxLength: 4096
                           type: "string"
                         ports:
                           items:
@@ -2407,16 +2777,20 @@ spec:
                                 format: "int32"
                                 type: "integer"
                               hostIP:
+                                maxLength: 4096
                                 type: "string"
                               hostPort:
                                 format: "int32"
                                 type: "integer"
                               name:
+                                maxLength: 4096
                                 type: "string"
                               protocol:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         readinessProbe:
                           properties:
@@ -2434,29 +2808,36 @@ spec:
                             grpc:
                               properties:
                                 mode:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   format: "int32"
                                   type: "integer"
                                 service:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             httpGet:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 httpHeaders:
                                   items:
                                     properties:
                                       name:
+                                        maxLength: 4096
                                         type: "string"
                                       value:
+                                        maxLength: 4096
                                         type: "string"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -2464,8 +2845,10 @@ spec:
                                   - type: "string"
                                   x-kubernetes-int-or-string: true
                                 protocol:
+                                  maxLength: 4096
                                   type: "string"
                                 scheme:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -2481,6 +2864,7 @@ spec:
                             tcpSocket:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -2501,11 +2885,14 @@ spec:
                           items:
                             properties:
                               resourceName:
+                                maxLength: 4096
                                 type: "string"
                               restartPolicy:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         resources:
                           properties:
@@ -2513,11 +2900,14 @@ spec:
                               items:
                                 properties:
                                   name:
+                                    maxLength: 4096
                                     type: "string"
                                   request:
+                                    maxLength: 4096
                                     type: "string"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
                               type: "array"
                             limits:
                               additionalProperties:
@@ -2536,25 +2926,30 @@ spec:
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
                         restartPolicy:
+                          maxLength: 4096
                           type: "string"
                         restartPolicyRules:
                           items:
                             properties:
                               action:
+                                maxLength: 4096
                                 type: "string"
                               exitCodes:
                                 properties:
                                   operator:
+                                    maxLength: 4096
                                     type: "string"
                                   values:
                                     items:
                                       format: "int32"
                                       type: "integer"
+                                    maxItems: 1024
                                     type: "array"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         securityContext:
                           properties:
@@ -2563,8 +2958,10 @@ spec:
                             appArmorProfile:
                               properties:
                                 localhostProfile:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -2572,17 +2969,22 @@ spec:
                               properties:
                                 add:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 drop:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             privileged:
                               type: "boolean"
                             procMount:
+                              maxLength: 4096
                               type: "string"
                             readOnlyRootFilesystem:
                               type: "boolean"
@@ -2597,32 +2999,41 @@ spec:
                             seLinuxOptions:
                               properties:
                                 level:
+                                  maxLength: 4096
                                   type: "string"
                                 role:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                                 user:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             seccompProfile:
                               properties:
                                 localhostProfile:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             windowsOptions:
                               properties:
                                 gmsaCredentialSpec:
+                                  maxLength: 4096
                                   type: "string"
                                 gmsaCredentialSpecName:
+                                  maxLength: 4096
                                   type: "string"
                                 hostProcess:
                                   type: "boolean"
                                 runAsUserName:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -2644,29 +3055,36 @@ spec:
                             grpc:
                               properties:
                                 mode:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   format: "int32"
                                   type: "integer"
                                 service:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             httpGet:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 httpHeaders:
                                   items:
                                     properties:
                                       name:
+                                        maxLength: 4096
                                         type: "string"
                                       value:
+                                        maxLength: 4096
                                         type: "string"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -2674,8 +3092,10 @@ spec:
                                   - type: "string"
                                   x-kubernetes-int-or-string: true
                                 protocol:
+                                  maxLength: 4096
                                   type: "string"
                                 scheme:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -2691,6 +3111,7 @@ spec:
                             tcpSocket:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -2712,8 +3133,10 @@ spec:
                         stdinOnce:
                           type: "boolean"
                         terminationMessagePath:
+                          maxLength: 4096
                           type: "string"
                         terminationMessagePolicy:
+                          maxLength: 4096
                           type: "string"
                         tty:
                           type: "boolean"
@@ -2721,40 +3144,54 @@ spec:
                           items:
                             properties:
                               devicePath:
+                                maxLength: 4096
                                 type: "string"
                               name:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         volumeMounts:
                           items:
                             properties:
                               bindMountOptions:
                                 items:
+                                  maxLength: 4096
                                   type: "string"
+                                maxItems: 1024
                                 type: "array"
                               mountPath:
+                                maxLength: 4096
                                 type: "string"
                               mountPropagation:
+                                maxLength: 4096
                                 type: "string"
                               name:
+                                maxLength: 4096
                                 type: "string"
                               readOnly:
                                 type: "boolean"
                               recursiveReadOnly:
+                                maxLength: 4096
                                 type: "string"
                               subPath:
+                                maxLength: 4096
                                 type: "string"
                               subPathExpr:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         workingDir:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 128
                     type: "array"
                   metadata:
                     description: "Additional labels and annotations for the pods."
@@ -2790,6 +3227,7 @@ spec:
                     type: "string"
                   priorityClassName:
                     description: "PriorityClass name of the pods."
+                    maxLength: 4096
                     type: "string"
                   readinessGateEnabled:
                     description: "Set the pod condition acko.io/aerospike-ready, and\
@@ -2802,8 +3240,10 @@ spec:
                       appArmorProfile:
                         properties:
                           localhostProfile:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -2811,6 +3251,7 @@ spec:
                         format: "int64"
                         type: "integer"
                       fsGroupChangePolicy:
+                        maxLength: 4096
                         type: "string"
                       runAsGroup:
                         format: "int64"
@@ -2821,24 +3262,31 @@ spec:
                         format: "int64"
                         type: "integer"
                       seLinuxChangePolicy:
+                        maxLength: 4096
                         type: "string"
                       seLinuxOptions:
                         properties:
                           level:
+                            maxLength: 4096
                             type: "string"
                           role:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                           user:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
                       seccompProfile:
                         properties:
                           localhostProfile:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -2846,28 +3294,36 @@ spec:
                         items:
                           format: "int64"
                           type: "integer"
+                        maxItems: 1024
                         type: "array"
                       supplementalGroupsPolicy:
+                        maxLength: 4096
                         type: "string"
                       sysctls:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             value:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       windowsOptions:
                         properties:
                           gmsaCredentialSpec:
+                            maxLength: 4096
                             type: "string"
                           gmsaCredentialSpecName:
+                            maxLength: 4096
                             type: "string"
                           hostProcess:
                             type: "boolean"
                           runAsUserName:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -2875,6 +3331,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:
                     description: "Name of an existing ServiceAccount for the pods."
+                    maxLength: 4096
                     type: "string"
                   sidecars:
                     description: "Sidecar containers."
@@ -2961,16 +3418,19 @@ spec:
                               configMapRef:
                                 properties:
                                   name:
+                                    maxLength: 4096
                                     type: "string"
                                   optional:
                                     type: "boolean"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
                               prefix:
+                                maxLength: 4096
                                 type: "string"
                               secretRef:
                                 properties:
                                   name:
+                                    maxLength: 4096
                                     type: "string"
                                   optional:
                                     type: "boolean"
@@ -2978,10 +3438,13 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         image:
+                          maxLength: 4096
                           type: "string"
                         imagePullPolicy:
+                          maxLength: 4096
                           type: "string"
                         lifecycle:
                           properties:
@@ -2998,18 +3461,23 @@ spec:
                                 httpGet:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     httpHeaders:
                                       items:
                                         properties:
                                           name:
+                                            maxLength: 4096
                                             type: "string"
                                           value:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     path:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -3017,8 +3485,10 @@ spec:
                                       - type: "string"
                                       x-kubernetes-int-or-string: true
                                     protocol:
+                                      maxLength: 4096
                                       type: "string"
                                     scheme:
+                                      maxLength: 4096
                                       type: "string"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -3032,6 +3502,7 @@ spec:
                                 tcpSocket:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -3055,18 +3526,23 @@ spec:
                                 httpGet:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     httpHeaders:
                                       items:
                                         properties:
                                           name:
+                                            maxLength: 4096
                                             type: "string"
                                           value:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     path:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -3074,8 +3550,10 @@ spec:
                                       - type: "string"
                                       x-kubernetes-int-or-string: true
                                     protocol:
+                                      maxLength: 4096
                                       type: "string"
                                     scheme:
+                                      maxLength: 4096
                                       type: "string"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -3089,6 +3567,7 @@ spec:
                                 tcpSocket:
                                   properties:
                                     host:
+                                      maxLength: 4096
                                       type: "string"
                                     port:
                                       anyOf:
@@ -3100,6 +3579,7 @@ spec:
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             stopSignal:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
@@ -3119,29 +3599,36 @@ spec:
                             grpc:
                               properties:
                                 mode:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   format: "int32"
                                   type: "integer"
                                 service:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             httpGet:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 httpHeaders:
                                   items:
                                     properties:
                                       name:
+                                        maxLength: 4096
                                         type: "string"
                                       value:
+                                        maxLength: 4096
                                         type: "string"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -3149,8 +3636,10 @@ spec:
                                   - type: "string"
                                   x-kubernetes-int-or-string: true
                                 protocol:
+                                  maxLength: 4096
                                   type: "string"
                                 scheme:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -3166,6 +3655,7 @@ spec:
                             tcpSocket:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -3183,6 +3673,7 @@ spec:
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
                         name:
+                          maxLength: 4096
                           type: "string"
                         ports:
                           items:
@@ -3191,16 +3682,20 @@ spec:
                                 format: "int32"
                                 type: "integer"
                               hostIP:
+                                maxLength: 4096
                                 type: "string"
                               hostPort:
                                 format: "int32"
                                 type: "integer"
                               name:
+                                maxLength: 4096
                                 type: "string"
                               protocol:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         readinessProbe:
                           properties:
@@ -3218,29 +3713,36 @@ spec:
                             grpc:
                               properties:
                                 mode:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   format: "int32"
                                   type: "integer"
                                 service:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             httpGet:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 httpHeaders:
                                   items:
                                     properties:
                                       name:
+                                        maxLength: 4096
                                         type: "string"
                                       value:
+                                        maxLength: 4096
                                         type: "string"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -3248,8 +3750,10 @@ spec:
                                   - type: "string"
                                   x-kubernetes-int-or-string: true
                                 protocol:
+                                  maxLength: 4096
                                   type: "string"
                                 scheme:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -3265,6 +3769,7 @@ spec:
                             tcpSocket:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -3285,11 +3790,14 @@ spec:
                           items:
                             properties:
                               resourceName:
+                                maxLength: 4096
                                 type: "string"
                               restartPolicy:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         resources:
                           properties:
@@ -3297,11 +3805,14 @@ spec:
                               items:
                                 properties:
                                   name:
+                                    maxLength: 4096
                                     type: "string"
                                   request:
+                                    maxLength: 4096
                                     type: "string"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
                               type: "array"
                             limits:
                               additionalProperties:
@@ -3320,25 +3831,30 @@ spec:
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
                         restartPolicy:
+                          maxLength: 4096
                           type: "string"
                         restartPolicyRules:
                           items:
                             properties:
                               action:
+                                maxLength: 4096
                                 type: "string"
                               exitCodes:
                                 properties:
                                   operator:
+                                    maxLength: 4096
                                     type: "string"
                                   values:
                                     items:
                                       format: "int32"
                                       type: "integer"
+                                    maxItems: 1024
                                     type: "array"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         securityContext:
                           properties:
@@ -3347,8 +3863,10 @@ spec:
                             appArmorProfile:
                               properties:
                                 localhostProfile:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -3356,17 +3874,22 @@ spec:
                               properties:
                                 add:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 drop:
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             privileged:
                               type: "boolean"
                             procMount:
+                              maxLength: 4096
                               type: "string"
                             readOnlyRootFilesystem:
                               type: "boolean"
@@ -3381,32 +3904,41 @@ spec:
                             seLinuxOptions:
                               properties:
                                 level:
+                                  maxLength: 4096
                                   type: "string"
                                 role:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                                 user:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             seccompProfile:
                               properties:
                                 localhostProfile:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             windowsOptions:
                               properties:
                                 gmsaCredentialSpec:
+                                  maxLength: 4096
                                   type: "string"
                                 gmsaCredentialSpecName:
+                                  maxLength: 4096
                                   type: "string"
                                 hostProcess:
                                   type: "boolean"
                                 runAsUserName:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -3428,29 +3960,36 @@ spec:
                             grpc:
                               properties:
                                 mode:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   format: "int32"
                                   type: "integer"
                                 service:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
                             httpGet:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 httpHeaders:
                                   items:
                                     properties:
                                       name:
+                                        maxLength: 4096
                                         type: "string"
                                       value:
+                                        maxLength: 4096
                                         type: "string"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -3458,8 +3997,10 @@ spec:
                                   - type: "string"
                                   x-kubernetes-int-or-string: true
                                 protocol:
+                                  maxLength: 4096
                                   type: "string"
                                 scheme:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -3475,6 +4016,7 @@ spec:
                             tcpSocket:
                               properties:
                                 host:
+                                  maxLength: 4096
                                   type: "string"
                                 port:
                                   anyOf:
@@ -3496,8 +4038,10 @@ spec:
                         stdinOnce:
                           type: "boolean"
                         terminationMessagePath:
+                          maxLength: 4096
                           type: "string"
                         terminationMessagePolicy:
+                          maxLength: 4096
                           type: "string"
                         tty:
                           type: "boolean"
@@ -3505,40 +4049,54 @@ spec:
                           items:
                             properties:
                               devicePath:
+                                maxLength: 4096
                                 type: "string"
                               name:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         volumeMounts:
                           items:
                             properties:
                               bindMountOptions:
                                 items:
+                                  maxLength: 4096
                                   type: "string"
+                                maxItems: 1024
                                 type: "array"
                               mountPath:
+                                maxLength: 4096
                                 type: "string"
                               mountPropagation:
+                                maxLength: 4096
                                 type: "string"
                               name:
+                                maxLength: 4096
                                 type: "string"
                               readOnly:
                                 type: "boolean"
                               recursiveReadOnly:
+                                maxLength: 4096
                                 type: "string"
                               subPath:
+                                maxLength: 4096
                                 type: "string"
                               subPathExpr:
+                                maxLength: 4096
                                 type: "string"
                             type: "object"
                             x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 1024
                           type: "array"
                         workingDir:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 128
                     type: "array"
                   terminationGracePeriodSeconds:
                     description: "Seconds that a pod has to shut down. Defaults to\
@@ -3550,18 +4108,23 @@ spec:
                     items:
                       properties:
                         effect:
+                          maxLength: 4096
                           type: "string"
                         key:
+                          maxLength: 4096
                           type: "string"
                         operator:
+                          maxLength: 4096
                           type: "string"
                         tolerationSeconds:
                           format: "int64"
                           type: "integer"
                         value:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                   topologySpreadConstraints:
                     description: "How pods are spread across zones or Kubernetes nodes."
@@ -3573,15 +4136,20 @@ spec:
                               items:
                                 properties:
                                   key:
+                                    maxLength: 4096
                                     type: "string"
                                   operator:
+                                    maxLength: 4096
                                     type: "string"
                                   values:
                                     items:
+                                      maxLength: 4096
                                       type: "string"
+                                    maxItems: 1024
                                     type: "array"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
                               type: "array"
                             matchLabels:
                               additionalProperties:
@@ -3591,7 +4159,9 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         matchLabelKeys:
                           items:
+                            maxLength: 4096
                             type: "string"
+                          maxItems: 1024
                           type: "array"
                         maxSkew:
                           format: "int32"
@@ -3600,15 +4170,20 @@ spec:
                           format: "int32"
                           type: "integer"
                         nodeAffinityPolicy:
+                          maxLength: 4096
                           type: "string"
                         nodeTaintsPolicy:
+                          maxLength: 4096
                           type: "string"
                         topologyKey:
+                          maxLength: 4096
                           type: "string"
                         whenUnsatisfiable:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                 type: "object"
               rackConfig:
@@ -3629,6 +4204,7 @@ spec:
                       \ with ACKO; has no effect, because Community Edition does not\
                       \ place replicas by rack."
                     items:
+                      maxLength: 4096
                       type: "string"
                     maxItems: 2
                     type: "array"
@@ -3664,6 +4240,7 @@ spec:
                           description: "Schedule the pods only on this Kubernetes\
                             \ node. Several racks may use the same one. A change causes\
                             \ a rolling restart."
+                          maxLength: 4096
                           type: "string"
                         podSpec:
                           description: "Scheduling settings that replace those of\
@@ -3684,29 +4261,39 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchFields:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
@@ -3715,6 +4302,7 @@ spec:
                                             type: "integer"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     requiredDuringSchedulingIgnoredDuringExecution:
                                       properties:
@@ -3725,32 +4313,43 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchFields:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 1024
                                           type: "array"
                                       type: "object"
                                       x-kubernetes-preserve-unknown-fields: true
@@ -3769,15 +4368,20 @@ spec:
                                                     items:
                                                       properties:
                                                         key:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         operator:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         values:
                                                           items:
+                                                            maxLength: 4096
                                                             type: "string"
+                                                          maxItems: 1024
                                                           type: "array"
                                                       type: "object"
                                                       x-kubernetes-preserve-unknown-fields: true
+                                                    maxItems: 1024
                                                     type: "array"
                                                   matchLabels:
                                                     additionalProperties:
@@ -3787,11 +4391,15 @@ spec:
                                                 x-kubernetes-preserve-unknown-fields: true
                                               matchLabelKeys:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                               mismatchLabelKeys:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                               namespaceSelector:
                                                 properties:
@@ -3799,15 +4407,20 @@ spec:
                                                     items:
                                                       properties:
                                                         key:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         operator:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         values:
                                                           items:
+                                                            maxLength: 4096
                                                             type: "string"
+                                                          maxItems: 1024
                                                           type: "array"
                                                       type: "object"
                                                       x-kubernetes-preserve-unknown-fields: true
+                                                    maxItems: 1024
                                                     type: "array"
                                                   matchLabels:
                                                     additionalProperties:
@@ -3817,9 +4430,12 @@ spec:
                                                 x-kubernetes-preserve-unknown-fields: true
                                               namespaces:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                               topologyKey:
+                                                maxLength: 4096
                                                 type: "string"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
@@ -3828,6 +4444,7 @@ spec:
                                             type: "integer"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     requiredDuringSchedulingIgnoredDuringExecution:
                                       items:
@@ -3838,15 +4455,20 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchLabels:
                                                 additionalProperties:
@@ -3856,11 +4478,15 @@ spec:
                                             x-kubernetes-preserve-unknown-fields: true
                                           matchLabelKeys:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           mismatchLabelKeys:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           namespaceSelector:
                                             properties:
@@ -3868,15 +4494,20 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchLabels:
                                                 additionalProperties:
@@ -3886,12 +4517,16 @@ spec:
                                             x-kubernetes-preserve-unknown-fields: true
                                           namespaces:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           topologyKey:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -3908,15 +4543,20 @@ spec:
                                                     items:
                                                       properties:
                                                         key:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         operator:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         values:
                                                           items:
+                                                            maxLength: 4096
                                                             type: "string"
+                                                          maxItems: 1024
                                                           type: "array"
                                                       type: "object"
                                                       x-kubernetes-preserve-unknown-fields: true
+                                                    maxItems: 1024
                                                     type: "array"
                                                   matchLabels:
                                                     additionalProperties:
@@ -3926,11 +4566,15 @@ spec:
                                                 x-kubernetes-preserve-unknown-fields: true
                                               matchLabelKeys:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                               mismatchLabelKeys:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                               namespaceSelector:
                                                 properties:
@@ -3938,15 +4582,20 @@ spec:
                                                     items:
                                                       properties:
                                                         key:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         operator:
+                                                          maxLength: 4096
                                                           type: "string"
                                                         values:
                                                           items:
+                                                            maxLength: 4096
                                                             type: "string"
+                                                          maxItems: 1024
                                                           type: "array"
                                                       type: "object"
                                                       x-kubernetes-preserve-unknown-fields: true
+                                                    maxItems: 1024
                                                     type: "array"
                                                   matchLabels:
                                                     additionalProperties:
@@ -3956,9 +4605,12 @@ spec:
                                                 x-kubernetes-preserve-unknown-fields: true
                                               namespaces:
                                                 items:
+                                                  maxLength: 4096
                                                   type: "string"
+                                                maxItems: 1024
                                                 type: "array"
                                               topologyKey:
+                                                maxLength: 4096
                                                 type: "string"
                                             type: "object"
                                             x-kubernetes-preserve-unknown-fields: true
@@ -3967,6 +4619,7 @@ spec:
                                             type: "integer"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     requiredDuringSchedulingIgnoredDuringExecution:
                                       items:
@@ -3977,15 +4630,20 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchLabels:
                                                 additionalProperties:
@@ -3995,11 +4653,15 @@ spec:
                                             x-kubernetes-preserve-unknown-fields: true
                                           matchLabelKeys:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           mismatchLabelKeys:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           namespaceSelector:
                                             properties:
@@ -4007,15 +4669,20 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchLabels:
                                                 additionalProperties:
@@ -4025,12 +4692,16 @@ spec:
                                             x-kubernetes-preserve-unknown-fields: true
                                           namespaces:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           topologyKey:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                   type: "object"
                                   x-kubernetes-preserve-unknown-fields: true
@@ -4046,18 +4717,23 @@ spec:
                               items:
                                 properties:
                                   effect:
+                                    maxLength: 4096
                                     type: "string"
                                   key:
+                                    maxLength: 4096
                                     type: "string"
                                   operator:
+                                    maxLength: 4096
                                     type: "string"
                                   tolerationSeconds:
                                     format: "int64"
                                     type: "integer"
                                   value:
+                                    maxLength: 4096
                                     type: "string"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
                               type: "array"
                           type: "object"
                         rackLabel:
@@ -4069,10 +4745,12 @@ spec:
                         region:
                           description: "Schedule the pods only in this region. A change\
                             \ causes a rolling restart."
+                          maxLength: 4096
                           type: "string"
                         revision:
                           description: "Accepted for compatibility with ACKO; has\
                             \ no effect."
+                          maxLength: 4096
                           type: "string"
                         storage:
                           description: "Replaces spec.storage for this rack."
@@ -4159,7 +4837,9 @@ spec:
                               description: "Names of StorageClasses whose volumes\
                                 \ are local to one Kubernetes node."
                               items:
+                                maxLength: 4096
                                 type: "string"
+                              maxItems: 1024
                               type: "array"
                             volumes:
                               description: "Volumes of each pod."
@@ -4171,9 +4851,11 @@ spec:
                                       mountPropagation:
                                         description: "How mounts propagate between\
                                           \ the host and the container."
+                                        maxLength: 4096
                                         type: "string"
                                       path:
                                         description: "Absolute mount path."
+                                        maxLength: 4096
                                         type: "string"
                                       readOnly:
                                         description: "Mount the volume read-only.\
@@ -4183,10 +4865,12 @@ spec:
                                         description: "Path within the volume to mount\
                                           \ instead of its root. Mutually exclusive\
                                           \ with subPathExpr."
+                                        maxLength: 4096
                                         type: "string"
                                       subPathExpr:
                                         description: "Like subPath, but expands the\
                                           \ container's environment variables."
+                                        maxLength: 4096
                                         type: "string"
                                     required:
                                     - "path"
@@ -4210,13 +4894,16 @@ spec:
                                       properties:
                                         containerName:
                                           description: "Name of the container."
+                                          maxLength: 4096
                                           type: "string"
                                         mountPropagation:
                                           description: "How mounts propagate between\
                                             \ the host and the container."
+                                          maxLength: 4096
                                           type: "string"
                                         path:
                                           description: "Absolute mount path."
+                                          maxLength: 4096
                                           type: "string"
                                         readOnly:
                                           description: "Mount the volume read-only.\
@@ -4226,10 +4913,12 @@ spec:
                                           description: "Path within the volume to\
                                             \ mount instead of its root. Mutually\
                                             \ exclusive with subPathExpr."
+                                          maxLength: 4096
                                           type: "string"
                                         subPathExpr:
                                           description: "Like subPath, but expands\
                                             \ the container's environment variables."
+                                          maxLength: 4096
                                           type: "string"
                                       required:
                                       - "containerName"
@@ -4241,6 +4930,7 @@ spec:
                                         rule: "!has(self.subPath) || !has(self.subPathExpr)\
                                           \ || self.subPath == '' || self.subPathExpr\
                                           \ == ''"
+                                    maxItems: 128
                                     type: "array"
                                   initMethod:
                                     description: "How to initialize a new volume before\
@@ -4256,6 +4946,7 @@ spec:
                                   name:
                                     description: "Unique name of the volume, also\
                                       \ used for its PVC template."
+                                    maxLength: 4096
                                     type: "string"
                                   sidecars:
                                     description: "Mounts in containers of podSpec.sidecars."
@@ -4263,13 +4954,16 @@ spec:
                                       properties:
                                         containerName:
                                           description: "Name of the container."
+                                          maxLength: 4096
                                           type: "string"
                                         mountPropagation:
                                           description: "How mounts propagate between\
                                             \ the host and the container."
+                                          maxLength: 4096
                                           type: "string"
                                         path:
                                           description: "Absolute mount path."
+                                          maxLength: 4096
                                           type: "string"
                                         readOnly:
                                           description: "Mount the volume read-only.\
@@ -4279,10 +4973,12 @@ spec:
                                           description: "Path within the volume to\
                                             \ mount instead of its root. Mutually\
                                             \ exclusive with subPathExpr."
+                                          maxLength: 4096
                                           type: "string"
                                         subPathExpr:
                                           description: "Like subPath, but expands\
                                             \ the container's environment variables."
+                                          maxLength: 4096
                                           type: "string"
                                       required:
                                       - "containerName"
@@ -4294,6 +4990,7 @@ spec:
                                         rule: "!has(self.subPath) || !has(self.subPathExpr)\
                                           \ || self.subPath == '' || self.subPathExpr\
                                           \ == ''"
+                                    maxItems: 128
                                     type: "array"
                                   source:
                                     description: "Source of the volume. Set exactly\
@@ -4312,19 +5009,23 @@ spec:
                                             items:
                                               properties:
                                                 key:
+                                                  maxLength: 4096
                                                   type: "string"
                                                 mode:
                                                   format: "int32"
                                                   type: "integer"
                                                 path:
+                                                  maxLength: 4096
                                                   type: "string"
                                                 user:
                                                   format: "int64"
                                                   type: "integer"
                                               type: "object"
                                               x-kubernetes-preserve-unknown-fields: true
+                                            maxItems: 1024
                                             type: "array"
                                           name:
+                                            maxLength: 4096
                                             type: "string"
                                           optional:
                                             type: "boolean"
@@ -4335,6 +5036,7 @@ spec:
                                           \ with the pod."
                                         properties:
                                           medium:
+                                            maxLength: 4096
                                             type: "string"
                                           mode:
                                             format: "int32"
@@ -4351,8 +5053,10 @@ spec:
                                           \ node. Not recommended for production."
                                         properties:
                                           path:
+                                            maxLength: 4096
                                             type: "string"
                                           type:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
@@ -4366,7 +5070,9 @@ spec:
                                             description: "Access modes. Defaults to\
                                               \ ReadWriteOnce. Immutable."
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                           metadata:
                                             description: "Additional labels and annotations\
@@ -4392,15 +5098,20 @@ spec:
                                                 items:
                                                   properties:
                                                     key:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     operator:
+                                                      maxLength: 4096
                                                       type: "string"
                                                     values:
                                                       items:
+                                                        maxLength: 4096
                                                         type: "string"
+                                                      maxItems: 1024
                                                       type: "array"
                                                   type: "object"
                                                   x-kubernetes-preserve-unknown-fields: true
+                                                maxItems: 1024
                                                 type: "array"
                                               matchLabels:
                                                 additionalProperties:
@@ -4413,10 +5124,12 @@ spec:
                                               \ 10Gi. An increase expands every PVC\
                                               \ if the StorageClass allows it. A decrease\
                                               \ is rejected."
+                                            maxLength: 4096
                                             type: "string"
                                           storageClass:
                                             description: "StorageClass name. Defaults\
                                               \ to the default StorageClass. Immutable."
+                                            maxLength: 4096
                                             type: "string"
                                           volumeMode:
                                             default: "Filesystem"
@@ -4443,21 +5156,25 @@ spec:
                                             items:
                                               properties:
                                                 key:
+                                                  maxLength: 4096
                                                   type: "string"
                                                 mode:
                                                   format: "int32"
                                                   type: "integer"
                                                 path:
+                                                  maxLength: 4096
                                                   type: "string"
                                                 user:
                                                   format: "int64"
                                                   type: "integer"
                                               type: "object"
                                               x-kubernetes-preserve-unknown-fields: true
+                                            maxItems: 1024
                                             type: "array"
                                           optional:
                                             type: "boolean"
                                           secretName:
+                                            maxLength: 4096
                                             type: "string"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
@@ -4478,11 +5195,13 @@ spec:
                                 - "name"
                                 - "source"
                                 type: "object"
+                              maxItems: 128
                               type: "array"
                           type: "object"
                         zone:
                           description: "Schedule the pods only in this zone. A change\
                             \ causes a rolling restart."
+                          maxLength: 4096
                           type: "string"
                       required:
                       - "id"
@@ -4577,7 +5296,9 @@ spec:
                         description: "CIDR ranges that may connect. If empty, all\
                           \ addresses may connect."
                         items:
+                          maxLength: 4096
                           type: "string"
+                        maxItems: 1024
                         type: "array"
                       port:
                         default: 3000
@@ -4688,7 +5409,9 @@ spec:
                     description: "Names of StorageClasses whose volumes are local\
                       \ to one Kubernetes node."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   volumes:
                     description: "Volumes of each pod."
@@ -4700,9 +5423,11 @@ spec:
                             mountPropagation:
                               description: "How mounts propagate between the host\
                                 \ and the container."
+                              maxLength: 4096
                               type: "string"
                             path:
                               description: "Absolute mount path."
+                              maxLength: 4096
                               type: "string"
                             readOnly:
                               description: "Mount the volume read-only. Defaults to\
@@ -4711,10 +5436,12 @@ spec:
                             subPath:
                               description: "Path within the volume to mount instead\
                                 \ of its root. Mutually exclusive with subPathExpr."
+                              maxLength: 4096
                               type: "string"
                             subPathExpr:
                               description: "Like subPath, but expands the container's\
                                 \ environment variables."
+                              maxLength: 4096
                               type: "string"
                           required:
                           - "path"
@@ -4736,13 +5463,16 @@ spec:
                             properties:
                               containerName:
                                 description: "Name of the container."
+                                maxLength: 4096
                                 type: "string"
                               mountPropagation:
                                 description: "How mounts propagate between the host\
                                   \ and the container."
+                                maxLength: 4096
                                 type: "string"
                               path:
                                 description: "Absolute mount path."
+                                maxLength: 4096
                                 type: "string"
                               readOnly:
                                 description: "Mount the volume read-only. Defaults\
@@ -4751,10 +5481,12 @@ spec:
                               subPath:
                                 description: "Path within the volume to mount instead\
                                   \ of its root. Mutually exclusive with subPathExpr."
+                                maxLength: 4096
                                 type: "string"
                               subPathExpr:
                                 description: "Like subPath, but expands the container's\
                                   \ environment variables."
+                                maxLength: 4096
                                 type: "string"
                             required:
                             - "containerName"
@@ -4765,6 +5497,7 @@ spec:
                                 \ one of them"
                               rule: "!has(self.subPath) || !has(self.subPathExpr)\
                                 \ || self.subPath == '' || self.subPathExpr == ''"
+                          maxItems: 128
                           type: "array"
                         initMethod:
                           description: "How to initialize a new volume before its\
@@ -4780,6 +5513,7 @@ spec:
                         name:
                           description: "Unique name of the volume, also used for its\
                             \ PVC template."
+                          maxLength: 4096
                           type: "string"
                         sidecars:
                           description: "Mounts in containers of podSpec.sidecars."
@@ -4787,13 +5521,16 @@ spec:
                             properties:
                               containerName:
                                 description: "Name of the container."
+                                maxLength: 4096
                                 type: "string"
                               mountPropagation:
                                 description: "How mounts propagate between the host\
                                   \ and the container."
+                                maxLength: 4096
                                 type: "string"
                               path:
                                 description: "Absolute mount path."
+                                maxLength: 4096
                                 type: "string"
                               readOnly:
                                 description: "Mount the volume read-only. Defaults\
@@ -4802,10 +5539,12 @@ spec:
                               subPath:
                                 description: "Path within the volume to mount instead\
                                   \ of its root. Mutually exclusive with subPathExpr."
+                                maxLength: 4096
                                 type: "string"
                               subPathExpr:
                                 description: "Like subPath, but expands the container's\
                                   \ environment variables."
+                                maxLength: 4096
                                 type: "string"
                             required:
                             - "containerName"
@@ -4816,6 +5555,7 @@ spec:
                                 \ one of them"
                               rule: "!has(self.subPath) || !has(self.subPathExpr)\
                                 \ || self.subPath == '' || self.subPathExpr == ''"
+                          maxItems: 128
                           type: "array"
                         source:
                           description: "Source of the volume. Set exactly one field."
@@ -4833,19 +5573,23 @@ spec:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       mode:
                                         format: "int32"
                                         type: "integer"
                                       path:
+                                        maxLength: 4096
                                         type: "string"
                                       user:
                                         format: "int64"
                                         type: "integer"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 name:
+                                  maxLength: 4096
                                   type: "string"
                                 optional:
                                   type: "boolean"
@@ -4856,6 +5600,7 @@ spec:
                                 \ the pod."
                               properties:
                                 medium:
+                                  maxLength: 4096
                                   type: "string"
                                 mode:
                                   format: "int32"
@@ -4872,8 +5617,10 @@ spec:
                                 \ recommended for production."
                               properties:
                                 path:
+                                  maxLength: 4096
                                   type: "string"
                                 type:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -4886,7 +5633,9 @@ spec:
                                   description: "Access modes. Defaults to ReadWriteOnce.\
                                     \ Immutable."
                                   items:
+                                    maxLength: 4096
                                     type: "string"
+                                  maxItems: 1024
                                   type: "array"
                                 metadata:
                                   description: "Additional labels and annotations\
@@ -4911,15 +5660,20 @@ spec:
                                       items:
                                         properties:
                                           key:
+                                            maxLength: 4096
                                             type: "string"
                                           operator:
+                                            maxLength: 4096
                                             type: "string"
                                           values:
                                             items:
+                                              maxLength: 4096
                                               type: "string"
+                                            maxItems: 1024
                                             type: "array"
                                         type: "object"
                                         x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 1024
                                       type: "array"
                                     matchLabels:
                                       additionalProperties:
@@ -4931,10 +5685,12 @@ spec:
                                   description: "Requested size, for example 10Gi.\
                                     \ An increase expands every PVC if the StorageClass\
                                     \ allows it. A decrease is rejected."
+                                  maxLength: 4096
                                   type: "string"
                                 storageClass:
                                   description: "StorageClass name. Defaults to the\
                                     \ default StorageClass. Immutable."
+                                  maxLength: 4096
                                   type: "string"
                                 volumeMode:
                                   default: "Filesystem"
@@ -4960,21 +5716,25 @@ spec:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       mode:
                                         format: "int32"
                                         type: "integer"
                                       path:
+                                        maxLength: 4096
                                         type: "string"
                                       user:
                                         format: "int64"
                                         type: "integer"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 optional:
                                   type: "boolean"
                                 secretName:
+                                  maxLength: 4096
                                   type: "string"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -4995,6 +5755,7 @@ spec:
                       - "name"
                       - "source"
                       type: "object"
+                    maxItems: 128
                     type: "array"
                 type: "object"
               templateRef:
@@ -5005,6 +5766,7 @@ spec:
                   name:
                     description: "Name of the AerospikeClusterTemplate. Changing it\
                       \ applies the new template immediately."
+                    maxLength: 4096
                     minLength: 1
                     type: "string"
                 required:

@@ -56,6 +56,7 @@ spec:
                             type: "integer"
                           mode:
                             description: "Heartbeat mode. Only mesh works in Kubernetes."
+                            maxLength: 4096
                             type: "string"
                           timeout:
                             description: "Number of missed heartbeats after which\
@@ -100,19 +101,25 @@ spec:
                     description: "Additional networks for the access address. Accepted\
                       \ for compatibility with ACKO; has no effect."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   customAlternateAccessNetworkNames:
                     description: "Additional networks for the alternate address. Accepted\
                       \ for compatibility with ACKO; has no effect."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   customFabricNetworkNames:
                     description: "Additional networks for fabric traffic. Accepted\
                       \ for compatibility with ACKO; has no effect."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   fabricType:
                     default: "pod"
@@ -131,6 +138,7 @@ spec:
                 type: "string"
               image:
                 description: "Default Aerospike server image."
+                maxLength: 4096
                 type: "string"
               monitoring:
                 description: "Monitoring settings for clusters without spec.monitoring.\
@@ -213,6 +221,7 @@ spec:
                     description: "Image of the exporter. Set it to a current version:\
                       \ the default is ACKO's, which predates Aerospike 8 and is kept\
                       \ so that no pod restarts."
+                    maxLength: 4096
                     type: "string"
                   metricLabels:
                     additionalProperties:
@@ -252,11 +261,14 @@ spec:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             request:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       limits:
                         additionalProperties:
@@ -283,6 +295,7 @@ spec:
                         type: "boolean"
                       interval:
                         description: "Scrape interval. Defaults to 30s."
+                        maxLength: 4096
                         type: "string"
                       labels:
                         additionalProperties:
@@ -310,11 +323,14 @@ spec:
                     items:
                       properties:
                         name:
+                          maxLength: 4096
                           type: "string"
                         request:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                   limits:
                     additionalProperties:
@@ -347,29 +363,39 @@ spec:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       operator:
+                                        maxLength: 4096
                                         type: "string"
                                       values:
                                         items:
+                                          maxLength: 4096
                                           type: "string"
+                                        maxItems: 1024
                                         type: "array"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 matchFields:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       operator:
+                                        maxLength: 4096
                                         type: "string"
                                       values:
                                         items:
+                                          maxLength: 4096
                                           type: "string"
+                                        maxItems: 1024
                                         type: "array"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
@@ -378,6 +404,7 @@ spec:
                               type: "integer"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       requiredDuringSchedulingIgnoredDuringExecution:
                         properties:
@@ -388,32 +415,43 @@ spec:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       operator:
+                                        maxLength: 4096
                                         type: "string"
                                       values:
                                         items:
+                                          maxLength: 4096
                                           type: "string"
+                                        maxItems: 1024
                                         type: "array"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                                 matchFields:
                                   items:
                                     properties:
                                       key:
+                                        maxLength: 4096
                                         type: "string"
                                       operator:
+                                        maxLength: 4096
                                         type: "string"
                                       values:
                                         items:
+                                          maxLength: 4096
                                           type: "string"
+                                        maxItems: 1024
                                         type: "array"
                                     type: "object"
                                     x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 1024
                                   type: "array"
                               type: "object"
                               x-kubernetes-preserve-unknown-fields: true
+                            maxItems: 1024
                             type: "array"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -431,24 +469,30 @@ spec:
                   podManagementPolicy:
                     description: "Whether a StatefulSet creates its pods one at a\
                       \ time (OrderedReady) or all at once (Parallel)."
+                    maxLength: 4096
                     type: "string"
                   tolerations:
                     description: "Tolerations of the pods."
                     items:
                       properties:
                         effect:
+                          maxLength: 4096
                           type: "string"
                         key:
+                          maxLength: 4096
                           type: "string"
                         operator:
+                          maxLength: 4096
                           type: "string"
                         tolerationSeconds:
                           format: "int64"
                           type: "integer"
                         value:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                   topologySpreadConstraints:
                     description: "How pods are spread across zones or Kubernetes nodes."
@@ -460,15 +504,20 @@ spec:
                               items:
                                 properties:
                                   key:
+                                    maxLength: 4096
                                     type: "string"
                                   operator:
+                                    maxLength: 4096
                                     type: "string"
                                   values:
                                     items:
+                                      maxLength: 4096
                                       type: "string"
+                                    maxItems: 1024
                                     type: "array"
                                 type: "object"
                                 x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 1024
                               type: "array"
                             matchLabels:
                               additionalProperties:
@@ -478,7 +527,9 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         matchLabelKeys:
                           items:
+                            maxLength: 4096
                             type: "string"
+                          maxItems: 1024
                           type: "array"
                         maxSkew:
                           format: "int32"
@@ -487,15 +538,20 @@ spec:
                           format: "int32"
                           type: "integer"
                         nodeAffinityPolicy:
+                          maxLength: 4096
                           type: "string"
                         nodeTaintsPolicy:
+                          maxLength: 4096
                           type: "string"
                         topologyKey:
+                          maxLength: 4096
                           type: "string"
                         whenUnsatisfiable:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                 type: "object"
               size:
@@ -510,7 +566,9 @@ spec:
                   accessModes:
                     description: "Access modes. Defaults to ReadWriteOnce."
                     items:
+                      maxLength: 4096
                       type: "string"
+                    maxItems: 1024
                     type: "array"
                   localPVRequired:
                     description: "Declares that the StorageClass must provide local\
@@ -538,9 +596,11 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   storageClassName:
                     description: "StorageClass name of the PVC."
+                    maxLength: 4096
                     type: "string"
                   volumeMode:
                     description: "Filesystem or Block. Defaults to Filesystem."
+                    maxLength: 4096
                     type: "string"
                 type: "object"
             type: "object"

@@ -52,19 +52,23 @@ spec:
               backupId:
                 description: "The directory of one backup at the source, as in status.backup.id.\
                   \ Defaults to the last good backup of the cluster."
+                maxLength: 4096
                 type: "string"
               backupName:
                 description: "Name of an AerospikeBackup in the same namespace. Set\
                   \ either backupName or source."
+                maxLength: 4096
                 type: "string"
               clusterName:
                 description: "Name of the AerospikeCluster to restore into, in the\
                   \ same namespace."
+                maxLength: 4096
                 type: "string"
               existingRecords:
                 description: "Fail (the default) needs empty namespaces. Keep restores\
                   \ only the missing records. Overwrite also replaces those with the\
                   \ same key. No record is deleted."
+                maxLength: 4096
                 type: "string"
               job:
                 description: "Settings of the Jobs."
@@ -72,6 +76,7 @@ spec:
                   absctlImage:
                     description: "Image of absctl, which reads and writes the records.\
                       \ The default depends on the operator version."
+                    maxLength: 4096
                     type: "string"
                   activeDeadlineSeconds:
                     description: "Time limit of one attempt in seconds. Defaults to\
@@ -164,9 +169,11 @@ spec:
                     items:
                       properties:
                         name:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                   metadata:
                     description: "Labels and annotations of the pod."
@@ -197,6 +204,7 @@ spec:
                   rcloneImage:
                     description: "Image of rclone, which handles checksums, manifests\
                       \ and deletions. The default depends on the operator version."
+                    maxLength: 4096
                     type: "string"
                   recordsPerSecond:
                     description: "Rate limit in records per second. Defaults to none."
@@ -211,11 +219,14 @@ spec:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             request:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       limits:
                         additionalProperties:
@@ -240,8 +251,10 @@ spec:
                       appArmorProfile:
                         properties:
                           localhostProfile:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -249,6 +262,7 @@ spec:
                         format: "int64"
                         type: "integer"
                       fsGroupChangePolicy:
+                        maxLength: 4096
                         type: "string"
                       runAsGroup:
                         format: "int64"
@@ -259,24 +273,31 @@ spec:
                         format: "int64"
                         type: "integer"
                       seLinuxChangePolicy:
+                        maxLength: 4096
                         type: "string"
                       seLinuxOptions:
                         properties:
                           level:
+                            maxLength: 4096
                             type: "string"
                           role:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                           user:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
                       seccompProfile:
                         properties:
                           localhostProfile:
+                            maxLength: 4096
                             type: "string"
                           type:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -284,28 +305,36 @@ spec:
                         items:
                           format: "int64"
                           type: "integer"
+                        maxItems: 1024
                         type: "array"
                       supplementalGroupsPolicy:
+                        maxLength: 4096
                         type: "string"
                       sysctls:
                         items:
                           properties:
                             name:
+                              maxLength: 4096
                               type: "string"
                             value:
+                              maxLength: 4096
                               type: "string"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 1024
                         type: "array"
                       windowsOptions:
                         properties:
                           gmsaCredentialSpec:
+                            maxLength: 4096
                             type: "string"
                           gmsaCredentialSpecName:
+                            maxLength: 4096
                             type: "string"
                           hostProcess:
                             type: "boolean"
                           runAsUserName:
+                            maxLength: 4096
                             type: "string"
                         type: "object"
                         x-kubernetes-preserve-unknown-fields: true
@@ -313,6 +342,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:
                     description: "Service account of the pod, for workload identity."
+                    maxLength: 4096
                     type: "string"
                   tolerations:
                     description: "Tolerations of the pod. Defaults to those of the\
@@ -320,30 +350,39 @@ spec:
                     items:
                       properties:
                         effect:
+                          maxLength: 4096
                           type: "string"
                         key:
+                          maxLength: 4096
                           type: "string"
                         operator:
+                          maxLength: 4096
                           type: "string"
                         tolerationSeconds:
                           format: "int64"
                           type: "integer"
                         value:
+                          maxLength: 4096
                           type: "string"
                       type: "object"
                       x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 1024
                     type: "array"
                 type: "object"
               namespaces:
                 description: "Aerospike namespaces to restore. Defaults to all in\
                   \ the backup."
                 items:
+                  maxLength: 4096
                   type: "string"
+                maxItems: 1024
                 type: "array"
               sets:
                 description: "Sets to restore. Defaults to all records."
                 items:
+                  maxLength: 4096
                   type: "string"
+                maxItems: 1024
                 type: "array"
               source:
                 description: "The destination to which the backup was written, for\
@@ -355,16 +394,20 @@ spec:
                     properties:
                       container:
                         description: "Name of the container, which must exist."
+                        maxLength: 4096
                         type: "string"
                       credentialsSecretName:
                         description: "Secret with the keys AZURE_STORAGE_ACCOUNT and\
                           \ AZURE_STORAGE_KEY."
+                        maxLength: 4096
                         type: "string"
                       endpoint:
                         description: "URL of the account, such as https://NAME.blob.core.windows.net."
+                        maxLength: 4096
                         type: "string"
                       prefix:
                         description: "Directory in the container."
+                        maxLength: 4096
                         type: "string"
                     required:
                     - "container"
@@ -376,10 +419,12 @@ spec:
                     properties:
                       claimName:
                         description: "Name of a PVC in the same namespace."
+                        maxLength: 4096
                         type: "string"
                       prefix:
                         description: "Directory on the volume. Each backup is a subdirectory\
                           \ of it. Use a separate one for each cluster."
+                        maxLength: 4096
                         type: "string"
                     required:
                     - "claimName"
@@ -390,26 +435,32 @@ spec:
                     properties:
                       bucket:
                         description: "Name of the bucket, which must exist."
+                        maxLength: 4096
                         type: "string"
                       caSecretName:
                         description: "Secret with the key ca.crt, if the store has\
                           \ a private CA."
+                        maxLength: 4096
                         type: "string"
                       credentialsSecretName:
                         description: "Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\
                           \ Only the Job reads it. Without it, the Job uses the workload\
                           \ identity of job.serviceAccountName."
+                        maxLength: 4096
                         type: "string"
                       endpoint:
                         description: "URL of the store, for example https://s3.example.org.\
                           \ Defaults to AWS."
+                        maxLength: 4096
                         type: "string"
                       prefix:
                         description: "Directory in the bucket. Each backup is a subdirectory\
                           \ of it. Use a separate one for each cluster."
+                        maxLength: 4096
                         type: "string"
                       region:
                         description: "Region of the bucket."
+                        maxLength: 4096
                         type: "string"
                     required:
                     - "bucket"
@@ -425,8 +476,9 @@ spec:
                     \ == oldSelf.pvc.claimName && has(self.pvc.prefix) == has(oldSelf.pvc.prefix)\
                     \ && (!has(self.pvc.prefix) || self.pvc.prefix == oldSelf.pvc.prefix)))\
                     \ && has(self.azure) == has(oldSelf.azure) && (!has(self.azure)\
-                    \ || (self.azure.container == oldSelf.azure.container && self.azure.?prefix\
-                    \ == oldSelf.azure.?prefix))"
+                    \ || (self.azure.container == oldSelf.azure.container && has(self.azure.prefix)\
+                    \ == has(oldSelf.azure.prefix) && (!has(self.azure.prefix) ||\
+                    \ self.azure.prefix == oldSelf.azure.prefix)))"
             required:
             - "clusterName"
             type: "object"

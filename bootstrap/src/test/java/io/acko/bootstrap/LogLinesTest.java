@@ -15,6 +15,7 @@ import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.metrics.ApiRequests;
 import io.acko.adapters.observability.metrics.BackupCache;
+import io.acko.adapters.observability.metrics.UnreadableObjects;
 import io.acko.adapters.observability.metrics.WatchAges;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
@@ -45,6 +46,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +66,8 @@ class LogLinesTest {
             new AbstractModule() {
               @Override
               protected void configure() {
+                bind(UnreadableObjects.class).toInstance(List::of);
+                bind(Executor.class).toInstance(Thread::startVirtualThread);
                 bind(WatchAges.class).toInstance(TreeMap::new);
                 bind(ApiRequests.class).toInstance(_ -> {});
                 bind(BackupCache.class).toInstance(_ -> new Reading.Known<>(List.of()));

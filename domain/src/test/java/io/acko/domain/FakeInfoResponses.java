@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The info responses of one node. A test can change or omit any value. */
@@ -98,6 +99,11 @@ public final class FakeInfoResponses {
     if (!facts.containsKey("statistics/uptime")) {
       return copy().set("statistics/uptime", String.valueOf(up.toSeconds())).observed(asked, up);
     }
+    return new NodeInfoQuery(asked).of(responses(asked)::apply);
+  }
+
+  /** Returns the response to each command, for the given number of queried nodes. */
+  public UnaryOperator<String> responses(int asked) {
     Map<String, String> answers = new HashMap<>();
     facts.forEach(
         (fact, value) -> {
@@ -114,8 +120,7 @@ public final class FakeInfoResponses {
       answers.put("sets/" + name, facts.getOrDefault("sets/" + name, ""));
       answers.put("namespace/" + name, joined("namespace/" + name + "/"));
     }
-    return new NodeInfoQuery(asked)
-        .of(command -> answers.getOrDefault(command, "ERROR:4:no answer to that"));
+    return command -> answers.getOrDefault(command, "ERROR:4:no answer to that");
   }
 
   private String joined(String prefix) {

@@ -6,6 +6,7 @@ import io.acko.application.port.runtime.CronCalendar;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.admission.SpecDefaulter;
+import io.acko.domain.admission.SpecLimits;
 import io.acko.domain.admission.SpecValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
@@ -40,6 +41,7 @@ public final class AdmitResource {
     Optional<String> cronError =
         request
             .cronExpression()
+            .filter(expression -> expression.length() <= SpecLimits.MAX_LENGTH)
             .flatMap(expression -> calendar.next(expression, "UTC", Instant.EPOCH).unknownReason());
     return SpecValidator.validate(withTemplates(request).withCronError(cronError));
   }

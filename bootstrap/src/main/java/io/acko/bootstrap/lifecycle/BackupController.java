@@ -49,8 +49,8 @@ public final class BackupController implements AutoCloseable {
   }
 
   /** Returns whether the timer that starts due reconciles is running. */
-  public boolean isTimerAlive() {
-    return executor.isTimerAlive();
+  public boolean isAlive() {
+    return executor.isAlive();
   }
 
   /** Starts no further reconciles. */

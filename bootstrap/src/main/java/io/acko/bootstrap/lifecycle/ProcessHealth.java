@@ -4,17 +4,22 @@ import io.acko.adapters.kubernetes.informer.ClusterWatch;
 import io.acko.adapters.kubernetes.leader.LeaderElection;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.webhook.server.WebhookServer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
  * The liveness and readiness checks.
  *
- * <p>Liveness fails if a timer thread has died or a watch is stale, because a restart fixes both.
- * An unreachable API server does not fail it. Readiness requires synced caches, access to the Lease
- * and, if the webhook is enabled, a certificate. It does not depend on leadership.
+ * <p>Liveness fails if the reconciles or the webhook are stuck or a watch is stale, because a
+ * restart fixes that. An unreachable API server does not fail it. Readiness requires current
+ * caches, access to the Lease and, if the webhook is enabled, a certificate. It does not depend on
+ * leadership.
  */
 public final class ProcessHealth implements HealthCheck {
+  /** The threshold of the alert AerospikeOperatorWatchStale. */
+  private static final Duration MAX_WATCH_AGE = Duration.ofMinutes(15);
+
   private final ClusterWatch watch;
   private final BooleanSupplier timersAlive;
   private final WebhookServer webhook;
@@ -33,6 +38,9 @@ public final class ProcessHealth implements HealthCheck {
 
   @Override
   public Optional<String> livenessFailure() {
+    if (webhook.isStuck()) {
+      return Optional.of("admission reviews no longer end");
+    }
     return timersAlive.getAsBoolean()
         ? watch
             .staleObject()
@@ -41,13 +49,20 @@ public final class ProcessHealth implements HealthCheck {
                     "a watch is stale: the API server has a newer version of "
                         + what
                         + " that was never delivered")
-        : Optional.of("the reconcile timer thread has stopped");
+        : Optional.of("the reconcile timer thread has stopped, or reconciles no longer end");
   }
 
   @Override
   public Optional<String> readinessFailure() {
     return watch.synced()
-        ? election.notReadyReason().or(webhook::notReadyReason)
+        ? election.notReadyReason().or(webhook::notReadyReason).or(this::brokenWatch)
         : watch.syncError().or(() -> Optional.of("the caches have not synced yet"));
+  }
+
+  private Optional<String> brokenWatch() {
+    return watch.ages().entrySet().stream()
+        .filter(age -> age.getValue().compareTo(MAX_WATCH_AGE) > 0)
+        .map(age -> "the watch of " + age.getKey() + " is broken; see the log")
+        .findFirst();
   }
 }

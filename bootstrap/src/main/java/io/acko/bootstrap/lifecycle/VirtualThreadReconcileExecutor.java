@@ -71,6 +71,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private final AtomicReference<Optional<Instant>> firstStart =
       new AtomicReference<>(Optional.empty());
   private final AtomicLong ended = new AtomicLong();
+  private volatile long lastProgress = System.nanoTime();
   private Instant lastTick = Instant.MIN;
 
   private record Alarm(Instant at, Runnable wake) {}
@@ -124,6 +125,9 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
 
   @Override
   public void start(ClusterKey key, Runnable work) {
+    if (tasks.isEmpty()) {
+      lastProgress = System.nanoTime();
+    }
     firstStart.updateAndGet(first -> first.or(() -> Optional.of(time.now())));
     Thread thread = Thread.ofVirtual().name("reconcile-" + key).unstarted(() -> run(key, work));
     tasks.put(
@@ -145,9 +149,14 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
     return tasks.size();
   }
 
-  /** Returns whether the timer thread is alive. An {@link Error} stops it permanently. */
-  public boolean isTimerAlive() {
-    return clock.isAlive() && !clock.isInterrupted();
+  /**
+   * Returns whether the timer thread is alive, and reconciles end. An {@link Error} stops the timer
+   * permanently. One stuck reconcile does not count while others end.
+   */
+  public boolean isAlive() {
+    boolean stuck =
+        !tasks.isEmpty() && System.nanoTime() - lastProgress > 5 * reconcileTimeout.toNanos();
+    return clock.isAlive() && !clock.isInterrupted() && !stuck;
   }
 
   private void run(ClusterKey key, Runnable work) {
@@ -157,6 +166,7 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
       LOG.error("Reconcile of {} failed unexpectedly", key, e);
     } finally {
       ended.incrementAndGet();
+      lastProgress = System.nanoTime();
       tasks.remove(Thread.currentThread());
     }
   }

@@ -15,6 +15,7 @@ import io.acko.adapters.observability.ObservabilityModule;
 import io.acko.adapters.observability.http.HealthCheck;
 import io.acko.adapters.observability.metrics.ApiRequests;
 import io.acko.adapters.observability.metrics.BackupCache;
+import io.acko.adapters.observability.metrics.UnreadableObjects;
 import io.acko.adapters.observability.metrics.WatchAges;
 import io.acko.adapters.statuspage.StatusPageModule;
 import io.acko.adapters.statuspage.page.Overview;
@@ -38,6 +39,7 @@ import io.acko.application.usecase.ReconcileBackup;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.lifecycle.BackupController;
+import io.acko.bootstrap.lifecycle.HttpExchangeExecutor;
 import io.acko.bootstrap.lifecycle.LeaderGatedQueue;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.ProcessHealth;
@@ -47,6 +49,7 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -194,7 +197,7 @@ public final class OperatorModule extends AbstractModule {
       BackupController backups,
       LeaderElection election) {
     return new ProcessHealth(
-        watch, () -> execution.isTimerAlive() && backups.isTimerAlive(), webhook, election);
+        watch, () -> execution.isAlive() && backups.isAlive(), webhook, election);
   }
 
   @Provides
@@ -215,6 +218,17 @@ public final class OperatorModule extends AbstractModule {
   @Singleton
   static WatchAges watchAges(ClusterWatch watch) {
     return watch::ages;
+  }
+
+  @Provides
+  static UnreadableObjects unreadable(ClusterWatch watch) {
+    return watch::unreadable;
+  }
+
+  /** Each HTTP server gets its own, so that a flood of one does not reach the other. */
+  @Provides
+  static Executor exchanges() {
+    return new HttpExchangeExecutor();
   }
 
   @Provides

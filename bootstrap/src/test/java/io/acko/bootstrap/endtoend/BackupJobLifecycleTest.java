@@ -310,7 +310,10 @@ class BackupJobLifecycleTest {
   }
 
   private void awaitNoJobs() {
-    until(() -> jobs().isEmpty() && pods(ObjectNames.NAME_LABEL, BackupJob.APPLICATION).isEmpty());
+    until(
+        () ->
+            jobs().isEmpty()
+                && pods(ObjectNames.NAME_LABEL, ObjectNames.JOB_APPLICATION).isEmpty());
   }
 
   /** Waits until the only pod of a resource is one that the test has not ended. */

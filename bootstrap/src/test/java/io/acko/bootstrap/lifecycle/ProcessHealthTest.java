@@ -23,6 +23,11 @@ class ProcessHealthTest {
 
   private record Watch(boolean synced, Optional<String> staleObject) implements ClusterWatch {
     @Override
+    public List<List<String>> unreadable() {
+      return List.of();
+    }
+
+    @Override
     public void start(ChangeListener listener) {}
 
     @Override
@@ -101,7 +106,7 @@ class ProcessHealthTest {
       ProcessHealth health =
           new ProcessHealth(
               new Watch(true, NOTHING),
-              idle::isTimerAlive,
+              idle::isAlive,
               new Webhook(),
               new Election(Optional.of("forbidden")));
 
@@ -123,7 +128,7 @@ class ProcessHealthTest {
   }
 
   private static ProcessHealth health(Watch watch, VirtualThreadReconcileExecutor execution) {
-    return new ProcessHealth(watch, execution::isTimerAlive, new Webhook(), new Election(NOTHING));
+    return new ProcessHealth(watch, execution::isAlive, new Webhook(), new Election(NOTHING));
   }
 
   private static VirtualThreadReconcileExecutor idle() {

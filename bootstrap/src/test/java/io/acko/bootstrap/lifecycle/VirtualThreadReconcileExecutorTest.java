@@ -117,7 +117,7 @@ class VirtualThreadReconcileExecutorTest {
   @Test
   void reportsTimerStoppedByError() {
     try (VirtualThreadReconcileExecutor execution = execution(LONG, Duration.ZERO)) {
-      assertThat(execution.isTimerAlive()).isTrue();
+      assertThat(execution.isAlive()).isTrue();
 
       execution.wakeAt(
           now.get(),
@@ -125,7 +125,7 @@ class VirtualThreadReconcileExecutorTest {
             throw new StackOverflowError("simulated");
           });
 
-      await().dontCatchUncaughtExceptions().until(() -> !execution.isTimerAlive());
+      await().dontCatchUncaughtExceptions().until(() -> !execution.isAlive());
     }
   }
 

@@ -30,6 +30,9 @@ public final class SpecDefaulter {
   /** Returns the object with its defaults; the same object if none is missing. */
   public static JsonObject applyDefaults(AdmissionRequest request) {
     JsonObject object = request.after();
+    if (SpecLimits.violation(object.map("spec")).isPresent()) {
+      return object;
+    }
     for (FieldDefault one : defaults(request)) {
       object = one.applyTo(object, request.before());
     }

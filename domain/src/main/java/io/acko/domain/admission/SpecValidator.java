@@ -36,11 +36,21 @@ public final class SpecValidator {
     if (request.operation() == AdmissionOperation.DELETE) {
       return deletion(request);
     }
-    if (isTerminating(request)) {
+    JsonObject spec = request.after().map("spec");
+    if (isTerminating(request)
+        && request.before().stream().allMatch(stored -> stored.map("spec").equals(spec))) {
       return new AdmissionResult.Allowed(List.of());
     }
+    Optional<ValidationFinding> tooLarge = SpecLimits.violation(spec);
+    if (tooLarge.isPresent()) {
+      return new AdmissionResult.Denied(List.of(tooLarge.get()), List.of());
+    }
     Optional<ValidationInput> before =
-        request.before().map(object -> input(request, object, Optional.empty()));
+        request
+            .before()
+            // The correction of an unreadable spec is no update of it.
+            .filter(object -> SpecLimits.violation(object.map("spec")).isEmpty())
+            .map(object -> input(request, object, Optional.empty()));
     ValidationInput after = input(request, request.after(), before);
     ValidationRatchet ratchet =
         before
@@ -90,8 +100,8 @@ public final class SpecValidator {
   }
 
   /**
-   * A terminating resource is updated only to remove its finalizers. A creation is validated even
-   * if it has a deletionTimestamp, as a copied resource may: the API server drops that field.
+   * The finalizers of a terminating resource must be removable. A creation is validated even if it
+   * has a deletionTimestamp, as a copied resource may: the API server drops that field.
    */
   private static boolean isTerminating(AdmissionRequest request) {
     return request.operation() != AdmissionOperation.CREATE

@@ -31,6 +31,10 @@ public record ValidatedSpec(
 
   /** Validates the spec, both on its own and as an update of the specs in the status. */
   public static ValidatedSpec of(ClusterResource resource) {
+    Optional<ValidationFinding> tooLarge = SpecLimits.violation(resource.rawSpec());
+    if (tooLarge.isPresent()) {
+      return new ValidatedSpec(List.of(tooLarge.get()));
+    }
     ValidationInput input =
         ValidationInputFactory.ofCluster(
             resource.names(), resource.rawSpec(), resource.template().values());

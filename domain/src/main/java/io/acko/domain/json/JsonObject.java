@@ -80,6 +80,10 @@ public final class JsonObject implements JsonValue {
     return text(name).filter(text::equals).isPresent();
   }
 
+  public boolean has(String name) {
+    return own.containsKey(name);
+  }
+
   /** Returns whether a value is {@code true}; false if it is absent. */
   public boolean isTrue(String name) {
     return has(name, "true");

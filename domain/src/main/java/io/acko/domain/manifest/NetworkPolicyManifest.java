@@ -3,83 +3,153 @@ package io.acko.domain.manifest;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.CustomMetadata;
+import io.acko.domain.spec.NetworkSettings;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.RemovedRacks;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Builds the NetworkPolicy or CiliumNetworkPolicy of a cluster. Only the cluster's own pods may
- * reach the fabric and heartbeat ports; the client and metrics ports are open to all.
+ * reach the fabric and heartbeat ports, and only the allowed clients the service port. The metrics
+ * port is open to all.
  */
 public final class NetworkPolicyManifest {
+  /** Lets the CLI plan the same policy as the operator. */
+  private static final String OPERATOR_NAMESPACE = "acko.io/operator-namespace";
+
+  /** Who may reach some ports: NetworkPolicy peers, or everyone if there are none. */
+  private record Rule(SortedSet<Integer> ports, List<JsonObject> peers) {}
 
   private NetworkPolicyManifest() {}
 
   /** The policy of the given kind, with the ports of all racks that still have pods. */
   public static Manifest of(ObservedCluster observed, ObjectKind kind) {
-    ClusterResource owner = observed.resource();
-    ClusterSpec spec = owner.spec();
-    List<Rack> racks = RemovedRacks.withDesired(observed);
-    SortedSet<Integer> internal = new TreeSet<>();
-    SortedSet<Integer> open = new TreeSet<>();
-    for (Rack rack : racks) {
+    ClusterSpec spec = observed.spec();
+    ObjectRef ref = observed.names().networkPolicy(kind);
+    JsonObject pods = ManifestFragments.podSelector(observed.names());
+    String operator =
+        observed
+            .kubernetes()
+            .operatorNamespace()
+            .or(() -> observed.object(ref).flatMap(one -> one.annotation(OPERATOR_NAMESPACE)))
+            .orElse("acko-system");
+    boolean restricted =
+        spec.networking().allowedClients().isPresent()
+            || observed.resource().defaults().restrictsClients();
+    Rule internal = new Rule(new TreeSet<>(), List.of(JsonObject.of("podSelector", pods)));
+    Rule clients = new Rule(new TreeSet<>(), clients(spec.networking(), pods, operator));
+    Rule open = new Rule(new TreeSet<>(), List.of());
+    Set<Integer> servicePorts = (restricted ? clients : open).ports();
+    for (Rack rack : RemovedRacks.withDesired(observed)) {
       ServerConfig config = ServerConfig.of(spec, rack);
-      internal.addAll(List.of(config.fabricPort(), config.heartbeatPort()));
-      open.add(config.servicePort());
+      internal.ports().addAll(List.of(config.fabricPort(), config.heartbeatPort()));
+      servicePorts.add(config.servicePort());
     }
     // The operator must still reach pods that run with an earlier configuration.
-    observed.pods().forEach(pod -> open.add(pod.network().servicePort()));
+    observed.pods().forEach(pod -> servicePorts.add(pod.network().servicePort()));
     if (spec.monitoring().isEnabled()) {
-      open.add(spec.monitoring().port());
+      open.ports().add(spec.monitoring().port());
     }
-    JsonObject pods = ManifestFragments.podSelector(owner.names());
+    Stream<Rule> rules = Stream.of(internal, clients, open).filter(one -> !one.ports().isEmpty());
+    JsonObject annotations =
+        restricted ? JsonObject.of(OPERATOR_NAMESPACE, operator) : JsonObject.EMPTY;
     return ManifestFragments.owned(
-        owner,
-        owner.names().networkPolicy(kind),
-        CustomMetadata.NONE,
+        observed.resource(),
+        ref,
+        CustomMetadata.read(JsonObject.of("annotations", annotations)),
         kind == ObjectKind.CILIUM_NETWORK_POLICY
-            ? ciliumSpec(pods, internal, open)
-            : kubernetesSpec(pods, internal, open));
+            ? JsonObject.build()
+                .put("endpointSelector", pods)
+                .put("ingress", JsonArray.of(rules.flatMap(NetworkPolicyManifest::cilium).toList()))
+            : JsonObject.build()
+                .put("podSelector", pods)
+                .put("policyTypes", ManifestFragments.strings("Ingress"))
+                .put(
+                    "ingress",
+                    JsonArray.of(rules.map(NetworkPolicyManifest::kubernetes).toList())));
   }
 
-  private static JsonObjectBuilder kubernetesSpec(
-      JsonObject pods, SortedSet<Integer> internal, SortedSet<Integer> open) {
-    JsonObject fromPods =
-        kubernetesRule(internal).with("from", JsonArray.of(JsonObject.of("podSelector", pods)));
+  /** The operator is known by its namespace, because any tenant could give a pod its labels. */
+  private static List<JsonObject> clients(
+      NetworkSettings network, JsonObject pods, String operator) {
+    List<JsonObject> peers =
+        new ArrayList<>(
+            network
+                .allowedClients()
+                .map(JsonArray::maps)
+                .orElse(List.of(JsonObject.of("podSelector", JsonObject.EMPTY))));
+    peers.add(JsonObject.of("podSelector", pods));
+    peers.add(
+        JsonObject.of(
+            "podSelector", labelled(ObjectNames.NAME_LABEL, ObjectNames.JOB_APPLICATION)));
+    peers.add(
+        JsonObject.of("namespaceSelector", labelled("kubernetes.io/metadata.name", operator)));
+    network
+        .externalClients()
+        .forEach(range -> peers.add(JsonObject.of("ipBlock", JsonObject.of("cidr", range))));
+    return peers;
+  }
+
+  private static JsonObject labelled(String key, String value) {
+    return JsonObject.of("matchLabels", JsonObject.of(key, value));
+  }
+
+  private static JsonObject kubernetes(Rule rule) {
+    JsonObject ports = portList(rule.ports().stream().map(JsonValue::of));
+    return rule.peers().isEmpty() ? ports : ports.with("from", JsonArray.of(rule.peers()));
+  }
+
+  /** Cilium takes port numbers as strings, and one kind of peer in each rule. */
+  private static Stream<JsonObject> cilium(Rule rule) {
+    JsonObject ports =
+        JsonObject.of(
+            "toPorts",
+            JsonArray.of(
+                portList(rule.ports().stream().map(port -> JsonValue.of(port.toString())))));
+    return rule.peers().isEmpty()
+        ? Stream.of(ports)
+        : rule.peers().stream()
+            .map(
+                peer ->
+                    peer.has("ipBlock")
+                        ? ports.with("fromCIDRSet", JsonArray.of(peer.map("ipBlock")))
+                        : ports.with("fromEndpoints", JsonArray.of(ciliumSelector(peer))));
+  }
+
+  /** Cilium gives each pod the labels of its namespace, with a prefix. */
+  private static JsonObject ciliumSelector(JsonObject peer) {
+    String prefix = "k8s:io.cilium.k8s.namespace.labels.";
+    JsonObject namespaces = peer.map("namespaceSelector");
+    Map<String, String> labels = peer.map("podSelector").map("matchLabels").texts();
+    namespaces.map("matchLabels").texts().forEach((key, value) -> labels.put(prefix + key, value));
+    List<JsonObject> expressions =
+        new ArrayList<>(peer.map("podSelector").list("matchExpressions").maps());
+    for (JsonObject one : namespaces.list("matchExpressions").maps()) {
+      expressions.add(one.with("key", JsonValue.of(prefix + one.text("key").orElse(""))));
+    }
+    if (peer.has("namespaceSelector")) {
+      expressions.add(
+          JsonObject.ofTexts(
+              Map.of("key", "k8s:io.kubernetes.pod.namespace", "operator", "Exists")));
+    }
     return JsonObject.build()
-        .put("podSelector", pods)
-        .put("policyTypes", ManifestFragments.strings("Ingress"))
-        .put("ingress", JsonArray.of(fromPods, kubernetesRule(open)));
-  }
-
-  private static JsonObject kubernetesRule(SortedSet<Integer> ports) {
-    return portList(ports.stream().map(JsonValue::of));
-  }
-
-  private static JsonObjectBuilder ciliumSpec(
-      JsonObject pods, SortedSet<Integer> internal, SortedSet<Integer> open) {
-    JsonObject fromPods = ciliumRule(internal).with("fromEndpoints", JsonArray.of(pods));
-    return JsonObject.build()
-        .put("endpointSelector", pods)
-        .put("ingress", JsonArray.of(fromPods, ciliumRule(open)));
-  }
-
-  /** Cilium takes port numbers as strings. */
-  private static JsonObject ciliumRule(SortedSet<Integer> ports) {
-    return JsonObject.of(
-        "toPorts",
-        JsonArray.of(portList(ports.stream().map(port -> JsonValue.of(port.toString())))));
+        .putUnlessEmpty("matchLabels", JsonObject.ofTexts(labels))
+        .putUnlessEmpty("matchExpressions", expressions)
+        .build();
   }
 
   private static JsonObject portList(Stream<JsonValue> ports) {

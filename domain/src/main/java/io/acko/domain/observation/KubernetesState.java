@@ -7,6 +7,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param unwatched the resources that were read directly because they have no informer
  * @param openShift whether the API server has the security context constraints of OpenShift
  * @param backups the backups, restores and schedules that name the cluster
+ * @param operatorNamespace where the operator runs; unknown to the CLI
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -33,7 +35,8 @@ public record KubernetesState(
     UnwatchedResources unwatched,
     ObservedPreflight preflight,
     boolean openShift,
-    List<BackupResource> backups) {
+    List<BackupResource> backups,
+    Optional<String> operatorNamespace) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -46,17 +49,44 @@ public record KubernetesState(
 
   KubernetesState withPods(List<ObservedPod> others) {
     return new KubernetesState(
-        objects, others, seenUpTo, unserved, hosts, unwatched, preflight, openShift, backups);
+        objects,
+        others,
+        seenUpTo,
+        unserved,
+        hosts,
+        unwatched,
+        preflight,
+        openShift,
+        backups,
+        operatorNamespace);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
     return new KubernetesState(
-        objects, pods, seenUpTo, kinds, hosts, unwatched, preflight, openShift, backups);
+        objects,
+        pods,
+        seenUpTo,
+        kinds,
+        hosts,
+        unwatched,
+        preflight,
+        openShift,
+        backups,
+        operatorNamespace);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, addresses, unwatched, preflight, openShift, backups);
+        objects,
+        pods,
+        seenUpTo,
+        unserved,
+        addresses,
+        unwatched,
+        preflight,
+        openShift,
+        backups,
+        operatorNamespace);
   }
 
   KubernetesState withUnwatched(UnwatchedResources read) {
@@ -70,21 +100,71 @@ public record KubernetesState(
               }
             });
     return new KubernetesState(
-        all, pods, seenUpTo, unserved, hosts, read, preflight, openShift, backups);
+        all,
+        pods,
+        seenUpTo,
+        unserved,
+        hosts,
+        read,
+        preflight,
+        openShift,
+        backups,
+        operatorNamespace);
   }
 
   KubernetesState withOpenShift(boolean value) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, value, backups);
+        objects,
+        pods,
+        seenUpTo,
+        unserved,
+        hosts,
+        unwatched,
+        preflight,
+        value,
+        backups,
+        operatorNamespace);
   }
 
   KubernetesState withPreflight(ObservedPreflight other) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, hosts, unwatched, other, openShift, backups);
+        objects,
+        pods,
+        seenUpTo,
+        unserved,
+        hosts,
+        unwatched,
+        other,
+        openShift,
+        backups,
+        operatorNamespace);
   }
 
   KubernetesState withBackups(List<BackupResource> others) {
     return new KubernetesState(
-        objects, pods, seenUpTo, unserved, hosts, unwatched, preflight, openShift, others);
+        objects,
+        pods,
+        seenUpTo,
+        unserved,
+        hosts,
+        unwatched,
+        preflight,
+        openShift,
+        others,
+        operatorNamespace);
+  }
+
+  KubernetesState withOperatorNamespace(String namespace) {
+    return new KubernetesState(
+        objects,
+        pods,
+        seenUpTo,
+        unserved,
+        hosts,
+        unwatched,
+        preflight,
+        openShift,
+        backups,
+        Optional.of(namespace));
   }
 }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param command the info command, used as a prefix in error messages
  */
 record NodeInfoParser(Reading<InfoFields> fields, String command) {
-  private static final Pattern IDS = Pattern.compile("null|[0-9A-Fa-f]+(,[0-9A-Fa-f]+)*");
+  private static final Pattern IDS =
+      Pattern.compile("null|[0-9A-Fa-f]{1,16}+(,[0-9A-Fa-f]{1,16}+){0,255}+");
 
   /** Operations that delete a record, also in a background query, count as its last bin. */
   private static final List<String> DELETES =
@@ -51,7 +52,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
                     text ->
                         IDS.matcher(text).matches()
                             ? new Reading.Known<>(text)
-                            : new Reading.Unknown<>(key + " is not a list of node IDs: " + text)));
+                            : new Reading.Unknown<>(key + " is not a list of node IDs")));
   }
 
   Reading<Integer> number(String key) {

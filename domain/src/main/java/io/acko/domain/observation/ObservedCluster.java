@@ -37,7 +37,8 @@ public record ObservedCluster(
             UnwatchedResources.NOT_QUERIED,
             ObservedPreflight.NONE,
             /* openShift= */ false,
-            List.of()),
+            List.of(),
+            Optional.empty()),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -180,6 +181,10 @@ public record ObservedCluster(
 
   public ObservedCluster withOpenShift(boolean openShift) {
     return with(kubernetes.withOpenShift(openShift));
+  }
+
+  public ObservedCluster withOperatorNamespace(String namespace) {
+    return with(kubernetes.withOperatorNamespace(namespace));
   }
 
   public ObservedCluster withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {

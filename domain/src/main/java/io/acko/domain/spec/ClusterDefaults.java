@@ -11,7 +11,7 @@ public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = "acko.io/defaults-version";
 
-  private static final int LATEST = 2;
+  private static final int LATEST = 3;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -29,5 +29,10 @@ public record ClusterDefaults(String clusterName, int version) {
    */
   public boolean protectsPods() {
     return version >= 2;
+  }
+
+  /** Returns whether the network policy admits only clients of the same Kubernetes namespace. */
+  public boolean restrictsClients() {
+    return version >= 3;
   }
 }

@@ -14,7 +14,7 @@ public record CustomMetadata(SortedMap<String, String> labels, JsonObject annota
     labels = ImmutableSortedMap.copyOf(labels);
   }
 
-  static CustomMetadata read(JsonObject metadata) {
+  public static CustomMetadata read(JsonObject metadata) {
     return new CustomMetadata(metadata.map("labels").texts(), metadata.map("annotations"));
   }
 }

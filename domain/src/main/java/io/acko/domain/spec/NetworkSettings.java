@@ -1,7 +1,9 @@
 package io.acko.domain.spec;
 
 import io.acko.domain.json.ApiEnum;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.Optional;
  * @param ingressBandwidth {@code bandwidthConfig.ingress}, a Kubernetes quantity
  * @param egressBandwidth {@code bandwidthConfig.egress}, a Kubernetes quantity
  * @param policyKind from {@code networkPolicyConfig}; absent unless it is enabled
+ * @param allowedClients NetworkPolicy peers, from {@code networkPolicyConfig}
  * @param podService present, even if empty, when each pod gets a Service of its own
  * @param seedLoadBalancer {@code seedsFinderServices.loadBalancer}
  */
@@ -21,6 +24,7 @@ public record NetworkSettings(
     Optional<String> ingressBandwidth,
     Optional<String> egressBandwidth,
     Optional<ObjectKind> policyKind,
+    Optional<JsonArray> allowedClients,
     CustomMetadata headlessService,
     Optional<PodService> podService,
     Optional<SeedLoadBalancer> seedLoadBalancer) {
@@ -92,6 +96,7 @@ public record NetworkSettings(
         spec.text("bandwidthConfig", "ingress"),
         spec.text("bandwidthConfig", "egress"),
         readPolicyKind(spec.map("networkPolicyConfig")),
+        spec.at("networkPolicyConfig", "allowedClients").map(JsonValue::asList),
         CustomMetadata.read(spec.map("headlessService").map("metadata")),
         podService,
         spec.map("seedsFinderServices").optionalMap("loadBalancer").map(SeedLoadBalancer::read));
@@ -110,5 +115,17 @@ public record NetworkSettings(
     }
     boolean cilium = config.text("type").filter("cilium"::equals).isPresent();
     return Optional.of(cilium ? ObjectKind.CILIUM_NETWORK_POLICY : ObjectKind.NETWORK_POLICY);
+  }
+
+  /** Returns the address ranges that external access needs, unless the user has listed some. */
+  public List<String> externalClients() {
+    boolean listed =
+        allowedClients.orElse(JsonArray.EMPTY).maps().stream()
+            .anyMatch(peer -> peer.has("ipBlock"));
+    boolean external =
+        seedLoadBalancer.isPresent()
+            || podService.filter(one -> one.type() != ServiceType.CLUSTER_IP).isPresent();
+    // Most Services replace the client's address with that of a Kubernetes node.
+    return external && !listed ? List.of("0.0.0.0/0") : List.of();
   }
 }

@@ -131,6 +131,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
   public static final String APPLICATION = "aerospike-cluster";
 
+  /** The {@code app.kubernetes.io/name} of backup Jobs and their pods. */
+  public static final String JOB_APPLICATION = "aerospike-backup";
+
   public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
   public static final String MANAGER = "aerospike-ce-kubernetes-operator";
   private static final String CONFIG_SUFFIX = "-config";

@@ -88,7 +88,7 @@ public final class KubernetesModule extends AbstractModule {
     bind(KubernetesFailureMapper.class).toInstance(new KubernetesFailureMapper());
     bind(ConversionCache.class).toInstance(new ConversionCache());
     construct(ClusterWatch.class, CompositeWatch.class);
-    construct(ClusterObserver.class, InformerClusterObserver.class);
+    construct(InformerClusterObserver.class, InformerClusterObserver.class);
     construct(UncachedReader.class, UncachedReader.class);
     construct(ForceRetryRequester.class, KubernetesForceRetryRequester.class);
     construct(ClusterReader.class, KubernetesClusterReader.class);
@@ -125,6 +125,13 @@ public final class KubernetesModule extends AbstractModule {
       KubernetesSession session, KubernetesSettings settings, LeaderStatus leadership) {
     ConcurrencyLimiter limit = new ConcurrencyLimiter(settings.requestsInFlight(), leadership);
     return new RestClient(session.client(), settings.requestTimeout(), limit);
+  }
+
+  /** The Lease is in the operator's own namespace. */
+  @Provides
+  static ClusterObserver observer(InformerClusterObserver caches, KubernetesSettings settings) {
+    String namespace = settings.lease().namespace();
+    return key -> caches.observe(key).map(cluster -> cluster.withOperatorNamespace(namespace));
   }
 
   @Provides

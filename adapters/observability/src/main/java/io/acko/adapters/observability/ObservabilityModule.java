@@ -13,6 +13,7 @@ import io.acko.adapters.observability.metrics.BackupScheduleGauges;
 import io.acko.adapters.observability.metrics.CertificateGauges;
 import io.acko.adapters.observability.metrics.MetricsListener;
 import io.acko.adapters.observability.metrics.ProcessGauges;
+import io.acko.adapters.observability.metrics.UnreadableObjects;
 import io.acko.adapters.observability.metrics.WatchAges;
 import io.acko.adapters.observability.tracing.TracingConfig;
 import io.acko.adapters.observability.tracing.TracingListener;
@@ -25,6 +26,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -83,6 +85,8 @@ public final class ObservabilityModule extends AbstractModule {
       PrometheusRegistry registry,
       HealthCheck health,
       WatchAges watches,
+      UnreadableObjects unreadable,
+      Executor exchanges,
       ApiRequests requests,
       Supplier<WorkQueueState> queue,
       LeaderStatus leadership,
@@ -91,8 +95,8 @@ public final class ObservabilityModule extends AbstractModule {
       CronCalendar calendar) {
     BackupScheduleGauges.register(registry, metrics::clusters, backups, calendar);
     ProcessGauges.register(registry, queue, leadership, version);
-    ProcessGauges.registerWatches(registry, watches);
+    ProcessGauges.registerWatches(registry, watches, unreadable);
     ProcessGauges.registerRequests(registry, requests);
-    return new HttpTelemetryEndpoint(port, registry, health);
+    return new HttpTelemetryEndpoint(port, registry, health, exchanges);
   }
 }

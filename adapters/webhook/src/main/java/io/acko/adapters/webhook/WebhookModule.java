@@ -22,6 +22,7 @@ import io.acko.application.port.runtime.CertificateMetrics;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.AdmitResource;
+import java.util.concurrent.Executor;
 
 /** Binds the admission webhook server and its certificate management. */
 public final class WebhookModule extends AbstractModule {
@@ -86,11 +87,15 @@ public final class WebhookModule extends AbstractModule {
   @Provides
   @Singleton
   WebhookServer server(
-      ReloadableKeyStore keys, CertificateReloader reloader, AdmitResource admission) {
+      ReloadableKeyStore keys,
+      CertificateReloader reloader,
+      AdmitResource admission,
+      Executor exchanges) {
     return switch (settings.certificates()) {
       case WebhookSettings.Off _ -> new DisabledWebhook();
       case WebhookSettings.SelfManaged _, WebhookSettings.External _ ->
-          new AdmissionServer(settings.port(), keys, reloader, new AdmissionHandler(admission));
+          new AdmissionServer(
+              settings.port(), keys, reloader, new AdmissionHandler(admission), exchanges);
     };
   }
 }

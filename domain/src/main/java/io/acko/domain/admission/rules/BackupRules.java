@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class BackupRules {
   private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
   private static final Pattern PREFIX =
-      Pattern.compile("(?!(.*/)?\\.\\.?(/.*)?$)[A-Za-z0-9._/-]{0,512}");
+      Pattern.compile("(?=[A-Za-z0-9._/-]{0,512}+\\z)(?!(.*/)?\\.\\.?(/|$)).*+");
   private static final Pattern ENDPOINT =
       Pattern.compile("https?://[A-Za-z0-9\\[][A-Za-z0-9._:\\[\\]-]*(/[A-Za-z0-9._/-]*)?");
   private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");

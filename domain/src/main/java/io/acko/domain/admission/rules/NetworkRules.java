@@ -8,6 +8,7 @@ import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressSource.Origin;
 import io.acko.domain.spec.AccessAddressType;
+import io.acko.domain.spec.NetworkSettings;
 import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
@@ -22,6 +23,22 @@ final class NetworkRules {
 
   static final List<ValidationRule> ALL =
       List.of(
+          ValidationRule.warning(
+              "network-clients-not-listed",
+              "spec.networkPolicyConfig.allowedClients",
+              "{}",
+              "list the clients, with an ipBlock for those outside Kubernetes",
+              NetworkRules::unlistedClients),
+          ValidationRule.error(
+              "network-client-malformed",
+              "spec.networkPolicyConfig.allowedClients[*]",
+              "has no selector, or both a selector and an ipBlock",
+              "set podSelector, namespaceSelector or both, or only ipBlock",
+              FieldCheck.ifField(
+                  peer ->
+                      peer.map().has("ipBlock")
+                          == (peer.map().has("podSelector")
+                              || peer.map().has("namespaceSelector")))),
           ValidationRule.warning(
               "access-address-missing",
               ACCESS + "*Type",
@@ -100,5 +117,21 @@ final class NetworkRules {
         .flatMap(service -> service.entry("port").stream())
         .filter(port -> !port.canonical().equals(String.valueOf(ServerPort.SERVICE.number())))
         .map(rack::match);
+  }
+
+  private static Stream<RuleMatch> unlistedClients(ValidationInput input) {
+    NetworkSettings network = input.cluster().networking();
+    boolean external = !network.externalClients().isEmpty();
+    if (network.policyKind().isEmpty() || (network.allowedClients().isPresent() && !external)) {
+      return Stream.empty();
+    }
+    String effect =
+        input.names().defaults().restrictsClients()
+            ? "is not set, so a new cluster locks out clients in other namespaces, which ACKO admitted"
+            : "is not set, so every pod can read and delete the data";
+    return Stream.of(
+        RuleMatch.missing(
+            "spec.networkPolicyConfig.allowedClients",
+            external ? "has no ipBlock, so external access admits every address" : effect));
   }
 }

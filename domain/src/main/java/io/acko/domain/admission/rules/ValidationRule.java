@@ -23,6 +23,8 @@ public record ValidationRule(
     Set<ValidatedResourceKind> kinds,
     Function<ValidationInput, Stream<ValidationFinding>> check) {
 
+  private static final int MAX_FINDINGS = 100;
+
   public ValidationRule {
     kinds = Set.copyOf(kinds);
   }
@@ -142,10 +144,10 @@ public record ValidationRule(
     return text.path();
   }
 
-  /** Validates the input and returns the findings in document order. */
+  /** Validates the input and returns the first 100 findings in document order. */
   public List<ValidationFinding> findings(ValidationInput input) {
     return kinds.contains(input.kind())
-        ? check.apply(input).map(input::withValueSource).toList()
+        ? check.apply(input).limit(MAX_FINDINGS).map(input::withValueSource).toList()
         : List.of();
   }
 }

@@ -9,6 +9,9 @@ import java.util.function.UnaryOperator;
 /** Several info commands that are sent in one request. */
 public record InfoRequest(List<InfoCommand<?>> commands) {
 
+  /** The statistics of 128 devices fit. Only the list of sets is longer, at 250 bytes each. */
+  private static final int MAX_RESPONSE_LENGTH = 128 * 1024;
+
   public InfoRequest {
     commands = List.copyOf(commands);
   }
@@ -34,7 +37,7 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
    */
   public InfoResponses read(String body) {
     List<String> sent = sent();
-    List<String> lines = new ArrayList<>(List.of(body.split("\n", -1)));
+    List<String> lines = new ArrayList<>(List.of(body.split("\n", sent.size() + 2)));
     if (!lines.removeLast().isEmpty()) {
       return InfoResponses.none("the response is truncated");
     }
@@ -46,6 +49,9 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
       String command = sent.get(i) + '\t';
       if (!lines.get(i).startsWith(command)) {
         return InfoResponses.none("response " + (i + 1) + " does not belong to " + sent.get(i));
+      }
+      if (lines.get(i).length() > MAX_RESPONSE_LENGTH && !command.startsWith("sets")) {
+        return InfoResponses.none("the response to " + sent.get(i) + " is too large");
       }
       responses.put(sent.get(i), lines.get(i).substring(command.length()));
     }

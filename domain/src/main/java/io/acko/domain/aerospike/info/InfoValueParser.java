@@ -9,10 +9,16 @@ import java.util.regex.Pattern;
 final class InfoValueParser {
   private static final Pattern GENERATION = Pattern.compile("-?[0-9]{1,18}");
   private static final Pattern HEX = Pattern.compile("[0-9A-Fa-f]{1,16}");
-  private static final Pattern VERSION = Pattern.compile("[0-9]+(?:\\.[0-9]+){1,9}\\S*");
+  private static final Pattern VERSION =
+      Pattern.compile("[0-9]{1,9}+(?:\\.[0-9]{1,9}+){1,9}+\\S{0,64}");
   private static final int MAX_LONG_DIGITS = 18;
   private static final int MAX_INT_DIGITS = 9;
   private static final int MAX_SHOWN_LENGTH = 60;
+
+  /** The limits of names and their lists. A server allows 32 namespaces of 31 characters. */
+  private static final int MAX_TEXT_LENGTH = 1024;
+
+  private static final int MAX_ITEMS = 32;
 
   private InfoValueParser() {}
 
@@ -71,13 +77,19 @@ final class InfoValueParser {
         : new Reading.Unknown<>("is not a version: " + abbreviate(text));
   }
 
-  /** Accepts any text that is not blank. */
+  /** Accepts any short text that is not blank. */
   static Reading<String> nonBlank(String text) {
+    if (text.length() > MAX_TEXT_LENGTH) {
+      return new Reading.Unknown<>("is too large: " + text.length() + " characters");
+    }
     return text.isBlank() ? new Reading.Unknown<>("is empty") : new Reading.Known<>(text);
   }
 
   static Reading<List<String>> list(String text, char separator) {
-    return new Reading.Known<>(split(text, separator));
+    List<String> items = split(text, separator);
+    return items.size() > MAX_ITEMS
+        ? new Reading.Unknown<>("is too large: " + items.size() + " items")
+        : new Reading.Known<>(items);
   }
 
   /** Splits a list, ignoring a trailing separator. */

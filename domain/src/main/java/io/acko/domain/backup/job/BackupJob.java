@@ -20,9 +20,6 @@ public record BackupJob(
     boolean openShift,
     JobTask task) {
 
-  /** The {@code app.kubernetes.io/name} of the Jobs and their pods. No database pod has it. */
-  public static final String APPLICATION = "aerospike-backup";
-
   /** Label of a Job and its pod: the UID of the owner. */
   public static final String OWNER_UID_LABEL = "acko.io/owner-uid";
 

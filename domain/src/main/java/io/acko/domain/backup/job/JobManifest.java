@@ -65,7 +65,7 @@ public final class JobManifest {
     Map<String, String> labels =
         Map.of(
             ObjectNames.NAME_LABEL,
-            BackupJob.APPLICATION,
+            ObjectNames.JOB_APPLICATION,
             ObjectNames.MANAGED_BY_LABEL,
             ObjectNames.MANAGER,
             BackupJob.OWNER_UID_LABEL,

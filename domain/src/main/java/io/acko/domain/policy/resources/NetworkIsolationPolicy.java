@@ -13,8 +13,8 @@ import java.util.Optional;
  * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests.
  *
  * <p>Community Edition has no authentication: any server that reaches the heartbeat port joins the
- * cluster and receives data. The client port stays open, because clients may be anywhere and the
- * operator uses it too. A policy of the other kind is deleted only once the desired one exists.
+ * cluster and receives data. Any client can delete all data. A policy of the other kind is deleted
+ * only once the desired one exists.
  */
 public final class NetworkIsolationPolicy implements ReconcilePolicy {
   private static final List<ObjectKind> KINDS =

@@ -30,7 +30,7 @@ class JobManifestTest {
 
     assertThat(template(SampleJobs.S3, settings, BACKUP).map("metadata").map("labels").texts())
         .containsEntry(ObjectNames.INSTANCE_LABEL, "demo")
-        .containsEntry(ObjectNames.NAME_LABEL, BackupJob.APPLICATION);
+        .containsEntry(ObjectNames.NAME_LABEL, ObjectNames.JOB_APPLICATION);
   }
 
   @Test

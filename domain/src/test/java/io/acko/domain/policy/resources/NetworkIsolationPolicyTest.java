@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
@@ -53,7 +54,7 @@ class NetworkIsolationPolicyTest {
                 assertThat(from.map("podSelector").map("matchLabels").texts())
                     .isEqualTo(spec.map("podSelector").map("matchLabels").texts()));
     JsonObject openRule = spec.list("ingress").maps().getLast();
-    assertThat(openRule.get("from")).isEmpty();
+    assertThat(openRule.list("from").maps()).contains(Doc.of("{podSelector: {}}")).hasSize(4);
     assertThat(ports(openRule)).as("clients and the operator").containsExactly("3000");
   }
 
@@ -67,8 +68,20 @@ class NetworkIsolationPolicyTest {
     assertThat(members.list("fromEndpoints").maps()).hasSize(1);
     assertThat(ports(members.list("toPorts").maps().getFirst())).containsExactly("3001", "3002");
     JsonObject openRule = spec.list("ingress").maps().getLast();
-    assertThat(openRule.get("fromEndpoints")).isEmpty();
+    assertThat(JsonPrinter.print(openRule))
+        .contains("namespace.labels.kubernetes.io/metadata.name");
     assertThat(ports(openRule.list("toPorts").maps().getFirst())).containsExactly("3000");
+  }
+
+  @Test
+  void listedClientsReplaceTheNamespaceButNotTheOperatorOrTheJobs() {
+    ObservedCluster cluster =
+        view("{networkPolicyConfig: {enabled: true, allowedClients: [{ipBlock: {cidr: 10.0.0.0/8}}]}, podService: {serviceType: NodePort}}")
+            .withOperatorNamespace("operators");
+
+    assertThat(JsonPrinter.print(body(cluster).map("spec").list("ingress").maps().getLast()))
+        .contains("10.0.0.0/8", "operators", "aerospike-backup")
+        .doesNotContain("0.0.0.0/0", "{}");
   }
 
   @Test

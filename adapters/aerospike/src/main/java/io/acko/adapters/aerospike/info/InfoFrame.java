@@ -19,7 +19,7 @@ final class InfoFrame {
   private static final int HEADER_BYTES = 8;
 
   /** The maximum body size in bytes. Real responses have at most a few hundred kilobytes. */
-  static final int LONGEST = 4 * 1024 * 1024;
+  static final int LONGEST = 2 * 1024 * 1024;
 
   private InfoFrame() {}
 

@@ -23,8 +23,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: maerospikeclustertemplate.kb.io
     clientConfig: {{client /mutate-acko-io-v1alpha1-aerospikeclustertemplate}}
     namespaceSelector: {{namespaces}}
@@ -40,8 +40,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -67,8 +67,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikeclustertemplate.kb.io
     clientConfig: {{client /validate-acko-io-v1alpha1-aerospikeclustertemplate}}
     namespaceSelector: {{namespaces}}
@@ -84,8 +84,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikebackup.kb.io
     clientConfig: {{client /validate-acko-io-v1alpha1-aerospikebackup}}
     namespaceSelector: {{namespaces}}
@@ -101,8 +101,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikerestore.kb.io
     clientConfig: {{client /validate-acko-io-v1alpha1-aerospikerestore}}
     namespaceSelector: {{namespaces}}
@@ -118,8 +118,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: vaerospikebackupschedule.kb.io
     clientConfig: {{client /validate-acko-io-v1alpha1-aerospikebackupschedule}}
     namespaceSelector: {{namespaces}}
@@ -135,8 +135,8 @@ webhooks:
         scope: "*"
     # Skipped during deletion, so that finalizers can be removed while the webhook is down.
     matchConditions:
-      - name: is-not-being-deleted
-        expression: "!has(object.metadata.deletionTimestamp)"
+      - name: is-not-only-finalized
+        expression: "!has(object.metadata.deletionTimestamp) || oldObject == null || object.spec != oldObject.spec"
   - name: daerospikecluster.kb.io
     clientConfig: {{client /validate-acko-io-v1alpha1-aerospikecluster}}
     namespaceSelector: {{namespaces}}

@@ -5,6 +5,7 @@ import io.acko.adapters.crd.model.AerospikeBackupSchedule;
 import io.acko.adapters.crd.model.AerospikeCluster;
 import io.acko.adapters.crd.model.AerospikeClusterTemplate;
 import io.acko.adapters.crd.model.AerospikeRestore;
+import io.acko.domain.admission.SpecLimits;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,6 +61,8 @@ final class CrdGenerator {
           "lastChecked",
           "readinessChangeTime",
           "restartStartTime",
+          "stallStartTime",
+          "noLossSince",
           "lastReconcileTime",
           "lastRestartTime",
           "lastScheduleTime",
@@ -109,6 +113,7 @@ final class CrdGenerator {
       property(schema, "spec")
           .ifPresent(
               spec -> spec.getProperties().values().forEach(PostProcessor::removeRepeatedRules));
+      property(schema, "spec").ifPresent(spec -> limit("spec", spec));
       Optional<JSONSchemaProps> status = property(schema, "status");
       status.flatMap(s -> property(s, "conditions")).ifPresent(PostProcessor::keyByType);
       status.ifPresent(PostProcessor::markTimes);
@@ -119,6 +124,26 @@ final class CrdGenerator {
       if (field.getXKubernetesValidations() != null) {
         field.setXKubernetesValidations(
             field.getXKubernetesValidations().stream().distinct().toList());
+      }
+    }
+
+    /** Lets the API server enforce the {@link SpecLimits} that a schema can express. */
+    private static void limit(String name, JSONSchemaProps schema) {
+      if (SpecLimits.LONG_TEXTS.contains(name)) {
+        return;
+      }
+      if ("string".equals(schema.getType())
+          && schema.getMaxLength() == null
+          && schema.getEnum().isEmpty()) {
+        schema.setMaxLength((long) SpecLimits.MAX_LENGTH);
+      }
+      if (schema.getItems() != null) {
+        schema.setMaxItems(
+            Objects.requireNonNullElse(schema.getMaxItems(), (long) SpecLimits.maxItems(name)));
+        limit(name, schema.getItems().getSchema());
+      }
+      if (schema.getProperties() != null) {
+        schema.getProperties().forEach(PostProcessor::limit);
       }
     }
 

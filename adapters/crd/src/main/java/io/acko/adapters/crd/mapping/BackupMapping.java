@@ -2,6 +2,7 @@ package io.acko.adapters.crd.mapping;
 
 import io.acko.adapters.crd.model.status.AerospikeBackupScheduleStatus;
 import io.acko.adapters.crd.model.status.AerospikeBackupStatus;
+import io.acko.domain.admission.SpecLimits;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
@@ -18,7 +19,7 @@ public final class BackupMapping {
   /** Reads a resource that the API server has returned. */
   public static BackupResource read(BackupKind kind, JsonObject object) {
     BackupMetadata metadata = BackupMetadata.read(kind, object);
-    JsonObject spec = object.map("spec");
+    JsonObject spec = SpecLimits.bounded(object.map("spec"));
     JsonObject status = object.map("status");
     return switch (kind) {
       case BACKUP -> new BackupResource.Backup(metadata, BackupSpec.read(spec), readStatus(status));

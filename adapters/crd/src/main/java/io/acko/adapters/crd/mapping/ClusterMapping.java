@@ -1,5 +1,6 @@
 package io.acko.adapters.crd.mapping;
 
+import io.acko.domain.admission.SpecLimits;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterKey;
@@ -44,7 +45,7 @@ public final class ClusterMapping {
         meta.getDeletionTimestamp() != null,
         finalizers,
         annotations,
-        ClusterSpec.read(spec),
+        ClusterSpec.read(SpecLimits.bounded(spec)),
         StatusMapping.read(status));
   }
 

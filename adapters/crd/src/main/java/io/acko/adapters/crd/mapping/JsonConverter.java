@@ -1,5 +1,7 @@
 package io.acko.adapters.crd.mapping;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
@@ -13,9 +15,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,11 +38,9 @@ public final class JsonConverter {
 
   /** Parses a JSON object. Returns the empty object for anything else, such as an HTML page. */
   public static JsonObject parseObject(@Nullable String json) {
-    try {
-      return json == null ? JsonObject.EMPTY : read(JSON.readTree(json)).asMap();
-    } catch (JacksonException _) {
-      return JsonObject.EMPTY;
-    }
+    return Optional.ofNullable(json)
+        .flatMap(text -> BoundedJson.ofApiServer(text.getBytes(UTF_8)))
+        .orElse(JsonObject.EMPTY);
   }
 
   /** Converts a Jackson tree, or maps, lists and scalars. Any other object becomes a string. */

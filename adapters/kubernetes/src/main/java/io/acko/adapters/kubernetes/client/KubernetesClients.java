@@ -47,6 +47,7 @@ public final class KubernetesClients {
             .build();
     return new KubernetesClientBuilder()
         .withConfig(config)
+        .withKubernetesSerialization(new LenientSerialization())
         .withHttpClientBuilderConsumer(
             http -> http.addOrReplaceInterceptor("acko-tally", metrics.interceptor()))
         .build();

@@ -36,6 +36,9 @@ public interface ClusterWatch extends AutoCloseable {
    */
   Optional<String> staleObject();
 
+  /** Returns the kind, namespace and name of each object of which a part could not be read. */
+  List<List<String>> unreadable();
+
   /**
    * Returns whether the cluster exists and matches this operator's label selector. Other clusters
    * are cached too, because the webhook serves all of them.

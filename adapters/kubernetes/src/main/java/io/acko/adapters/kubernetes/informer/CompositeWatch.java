@@ -51,6 +51,11 @@ public final class CompositeWatch implements ClusterWatch {
   }
 
   @Override
+  public List<List<String>> unreadable() {
+    return clusters.unreadable();
+  }
+
+  @Override
   public boolean isSelected(ClusterKey key) {
     return clusters.isSelected(key);
   }

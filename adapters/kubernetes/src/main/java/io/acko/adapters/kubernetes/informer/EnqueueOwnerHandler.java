@@ -12,9 +12,13 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.Objects;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Maps informer events to the owning cluster. Ignores updates with an unchanged version. */
 final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
+  private static final Logger LOG = LoggerFactory.getLogger(EnqueueOwnerHandler.class);
+
   private final NamespaceInformers caches;
   private final ConversionCache conversions;
   private final ChangeListener listener;
@@ -28,6 +32,7 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
 
   @Override
   public void onAdd(HasMetadata object) {
+    NamespaceInformers.describeUnreadable(object).ifPresent(LOG::warn);
     enqueue(object);
   }
 
@@ -41,6 +46,7 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
     if (!Objects.equals(old.getUid(), now.getUid())) {
       conversions.forget(old.getUid());
     }
+    NamespaceInformers.describeUnreadable(after).ifPresent(LOG::warn);
     Optional<ClusterKey> left = clusterOf(before);
     Optional<ClusterKey> joined = clusterOf(after);
     joined.ifPresent(listener::changed);

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -57,6 +58,10 @@ public final class InformerClusterObserver implements ClusterObserver {
   private ReadResult<ObservedCluster> observe(ClusterKey key, NamespaceInformers caches) {
     // Read before the objects, so that they are at least as new as these versions.
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
+    Optional<String> unreadable = caches.unreadablePartOf(key);
+    if (unreadable.isPresent()) {
+      return new ReadResult.Unknown<>(unreadable.get());
+    }
     return ReadResult.of(caches.cluster(key).map(conversions::cluster))
         .map(resource -> assemble(resource, caches, seenUpTo));
   }

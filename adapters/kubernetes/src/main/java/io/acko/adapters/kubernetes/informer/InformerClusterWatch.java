@@ -98,6 +98,10 @@ public final class InformerClusterWatch implements ClusterWatch {
     TreeMap<String, Duration> oldest = new TreeMap<>();
     Instant now = time.now();
     for (NamespaceInformers caches : all()) {
+      // One deleted namespace must not make the operator unready for the others.
+      if (all().size() > 1 && caches.wasForbidden()) {
+        continue;
+      }
       caches
           .ages(now)
           .forEach(
@@ -109,6 +113,17 @@ public final class InformerClusterWatch implements ClusterWatch {
   @Override
   public Optional<String> staleObject() {
     return all().stream().flatMap(caches -> caches.staleObject().stream()).findFirst();
+  }
+
+  @Override
+  public List<List<String>> unreadable() {
+    return all().stream()
+        .flatMap(NamespaceInformers::unreadable)
+        .map(
+            one ->
+                List.of(
+                    one.getKind(), one.getMetadata().getNamespace(), one.getMetadata().getName()))
+        .toList();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes.informer;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.domain.admission.SpecLimits;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -43,11 +44,7 @@ public final class InformerTemplateRepository implements TemplateRepository {
    * @param changed receives the name of each added, updated or deleted template
    */
   public void start(Consumer<String> changed) {
-    informer
-        .addEventHandler(new ChangeHandler(changed))
-        .itemStore(new ManagedFieldsStrippingStore<>())
-        .exceptionHandler(errors)
-        .start();
+    informer.addEventHandler(new ChangeHandler(changed)).exceptionHandler(errors).start();
   }
 
   boolean synced() {
@@ -88,7 +85,11 @@ public final class InformerTemplateRepository implements TemplateRepository {
     if (!synced()) {
       return new ReadResult.Unknown<>("the templates have not been listed yet");
     }
-    return ReadResult.of(
-        Optional.ofNullable(informer.getIndexer().getByKey(name)).map(JsonConverter::fromModel));
+    Optional<JsonObject> found =
+        Optional.ofNullable(informer.getIndexer().getByKey(name)).map(JsonConverter::fromModel);
+    return found
+        .flatMap(template -> SpecLimits.violation(template.map("spec")))
+        .<ReadResult<JsonObject>>map(error -> new ReadResult.Unknown<>(error.text()))
+        .orElse(ReadResult.of(found));
   }
 }

@@ -1,9 +1,8 @@
 package io.acko.adapters.kubernetes.informer;
 
-import io.acko.adapters.crd.mapping.ClusterMapping;
+import io.acko.adapters.kubernetes.client.LenientSerialization;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
@@ -48,6 +47,7 @@ final class NamespaceInformers {
   private static final String BY_TEMPLATE = "template";
   private static final String BY_INSTANCE = "instance";
   private static final String BY_CLUSTER = "cluster";
+  private static final String UNREADABLE = "unreadable";
   private static final Logger LOG = LoggerFactory.getLogger(NamespaceInformers.class);
 
   private final Map<ObjectKind, SharedIndexInformer<? extends HasMetadata>> informers;
@@ -108,11 +108,14 @@ final class NamespaceInformers {
   void start(ResourceEventHandler<HasMetadata> handler) {
     informers.forEach(
         (kind, informer) -> {
-          prepare(informer, new ManagedFieldsStrippingStore<>(), handler);
+          prepare(informer, handler);
           informer.exceptionHandler(errors(kind));
         });
     Function<GenericKubernetesResource, List<String>> template =
-        one -> TemplateResolver.nameIn(ClusterMapping.read(one).rawSpec()).stream().toList();
+        one ->
+            Stream.ofNullable(one.<Object>get("spec", "templateRef", "name"))
+                .map(Object::toString)
+                .toList();
     clusters.addIndexers(Map.of(BY_TEMPLATE, template));
     Function<GenericKubernetesResource, List<String>> cluster =
         backup -> List.of(clusterOf(backup).toString());
@@ -157,14 +160,14 @@ final class NamespaceInformers {
   }
 
   private static <T extends HasMetadata> void prepare(
-      SharedIndexInformer<T> informer,
-      ManagedFieldsStrippingStore<T> store,
-      ResourceEventHandler<HasMetadata> handler) {
+      SharedIndexInformer<T> informer, ResourceEventHandler<HasMetadata> handler) {
+
     Function<T, List<String>> owner = ControllingOwner::indexKey;
     Function<T, List<String>> instance = NamespaceInformers::instance;
+    Function<T, List<String>> unreadable =
+        object -> LenientSerialization.unreadable(object).map(_ -> UNREADABLE).stream().toList();
     informer
-        .itemStore(store)
-        .addIndexers(Map.of(BY_OWNER, owner, BY_INSTANCE, instance))
+        .addIndexers(Map.of(BY_OWNER, owner, BY_INSTANCE, instance, UNREADABLE, unreadable))
         .addEventHandler(handler);
   }
 
@@ -375,6 +378,26 @@ final class NamespaceInformers {
     return informers.values().stream()
         .flatMap(informer -> informer.getIndexer().list().stream())
         .map(object -> object.getMetadata().getUid());
+  }
+
+  /** Returns the objects of which a part could not be read. */
+  Stream<HasMetadata> unreadable() {
+    return informers.values().stream()
+        .flatMap(informer -> informer.getIndexer().byIndex(UNREADABLE, UNREADABLE).stream());
+  }
+
+  /** Describes an object of the cluster that could not be read, and so must not count as absent. */
+  Optional<String> unreadablePartOf(ClusterKey key) {
+    String label = Cache.namespaceKeyFunc(key.namespace(), key.name());
+    return unreadable()
+        .filter(one -> !one.getApiVersion().startsWith("acko.io/") && instance(one).contains(label))
+        .findFirst()
+        .flatMap(NamespaceInformers::describeUnreadable);
+  }
+
+  static Optional<String> describeUnreadable(HasMetadata object) {
+    return LenientSerialization.unreadable(object)
+        .map(why -> object.getKind() + " " + name(object) + " cannot be read: " + why);
   }
 
   /** Returns the clusters that reference a template. */

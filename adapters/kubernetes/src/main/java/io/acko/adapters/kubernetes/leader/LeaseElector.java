@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * there was no other holder. Once another replica has acquired the Lease, it is lost permanently.
  */
 public final class LeaseElector implements LeaderStatus {
+  private static final String RESTORED = "its older version, so etcd was restored from a snapshot";
+
   private final LeaseStore store;
   private final LeaseSettings settings;
   private final LongSupplier nanos;
@@ -122,6 +124,7 @@ public final class LeaseElector implements LeaderStatus {
   /** Handles a rejected renewal: either an earlier response was lost, or the Lease is. */
   private ElectionState reread(HeldLease held) {
     return switch (store.read()) {
+      case Present(Lease lease) when isOlder(lease, held.lease) -> lost(RESTORED);
       case Present(Lease lease) when lease.isHeldBy(settings.identity()) -> {
         heldLease = new HeldLease(lease, held.renewed);
         yield new ElectionState.Uncertain("the response to an earlier renewal was lost");
@@ -142,6 +145,8 @@ public final class LeaseElector implements LeaderStatus {
           created(
               store.create(Lease.first(settings.identity(), settings.duration(), time.now())),
               sent);
+      case Present(Lease lease) when otherHolder != null && isOlder(lease, otherHolder.lease) ->
+          lost(RESTORED);
       case Present(Lease lease) when mayTake(lease, sent) ->
           taken(
               store.replace(lease.takenBy(settings.identity(), settings.duration(), time.now())),
@@ -167,6 +172,14 @@ public final class LeaseElector implements LeaderStatus {
             ? lease.duration()
             : settings.duration();
     return now - seen.since >= wait.toNanos();
+  }
+
+  /**
+   * After a restore of etcd, every watch waits for versions that do not exist yet, and every cache
+   * and remembered version is wrong. Only a new process is free of them.
+   */
+  private static boolean isOlder(Lease read, Lease known) {
+    return !read.version().equals(known.version()) && known.version().isAtLeast(read.version());
   }
 
   /** A 404 for a create means that the namespace does not exist. */

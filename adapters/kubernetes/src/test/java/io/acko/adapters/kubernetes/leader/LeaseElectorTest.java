@@ -101,6 +101,21 @@ class LeaseElectorTest {
   }
 
   @Test
+  void everyReplicaEndsWhenEtcdIsRestored() {
+    LeaseElector a = elector("a");
+    LeaseElector b = elector("b");
+    a.attempt();
+    Optional<Lease> snapshot = store.lease;
+    a.attempt();
+    b.attempt();
+
+    store.lease = snapshot;
+
+    assertThat(a.attempt()).isInstanceOf(ElectionState.Lost.class);
+    assertThat(b.attempt()).isInstanceOf(ElectionState.Lost.class);
+  }
+
+  @Test
   void resumesIfNoOtherReplicaAcquiredLease() {
     LeaseElector a = elector("a");
     a.attempt();

@@ -165,6 +165,14 @@ enum Metric {
       "Time since an event, bookmark or list last confirmed that the informer cache"
           + " is current",
       "kind"),
+  UNREADABLE_OBJECT(
+      Kind.GAUGE,
+      Scope.OPERATOR,
+      "acko_unreadable_object",
+      "1 for each watched object that is too large or malformed to be read completely",
+      "kind",
+      "namespace",
+      "name"),
   CERTIFICATE_EXPIRY(
       Kind.GAUGE,
       Scope.OPERATOR,

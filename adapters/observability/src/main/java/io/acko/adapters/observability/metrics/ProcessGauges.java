@@ -61,8 +61,17 @@ public final class ProcessGauges {
         metric, callback -> callback.call(value.applyAsDouble(queue.get()), labels));
   }
 
-  /** Exports the age of each informer cache, which reveals a stalled watch. */
-  public static void registerWatches(PrometheusRegistry registry, WatchAges watches) {
+  /**
+   * Exports the age of each informer cache, which reveals a stalled watch, and its unreadable
+   * objects.
+   */
+  public static void registerWatches(
+      PrometheusRegistry registry, WatchAges watches, UnreadableObjects unreadable) {
+    new Meters(registry)
+        .gaugeWithCallback(
+            Metric.UNREADABLE_OBJECT,
+            callback ->
+                unreadable.list().forEach(one -> callback.call(1, one.toArray(String[]::new))));
     new Meters(registry)
         .gaugeWithCallback(
             Metric.WATCH_AGE,

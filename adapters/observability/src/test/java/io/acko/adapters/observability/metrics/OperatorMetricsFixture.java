@@ -35,7 +35,9 @@ final class OperatorMetricsFixture {
         () -> true,
         "1.0.0");
     ProcessGauges.registerWatches(
-        registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofSeconds(20))));
+        registry,
+        () -> new TreeMap<>(Map.of("Pod", Duration.ofSeconds(20))),
+        () -> List.of(List.of("Pod", "shop", "demo-0-0")));
     ProcessGauges.registerRequests(
         registry,
         row -> {

@@ -46,7 +46,8 @@ class ScrapeTest {
             public Optional<String> readinessFailure() {
               return Optional.of("the caches are empty");
             }
-          });
+          },
+          Thread::startVirtualThread);
 
   @BeforeEach
   void listen() {
@@ -80,7 +81,9 @@ class ScrapeTest {
   @Test
   void exportsWatchAge() throws IOException, InterruptedException {
     ProcessGauges.registerWatches(
-        registry, () -> new TreeMap<>(Map.of("Pod", Duration.ofMillis(61_500))));
+        registry,
+        () -> new TreeMap<>(Map.of("Pod", Duration.ofMillis(61_500))),
+        () -> List.of(List.of("Pod", "shop", "demo-0-0")));
     assertThat(get("/metrics").body()).contains("acko_watch_age_seconds{kind=\"Pod\"} 61.5");
   }
 

@@ -12,14 +12,13 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the webhook with the JDK's HTTPS server, on one virtual thread per request. */
+/** Serves the webhook with the JDK's HTTPS server. */
 public final class AdmissionServer implements WebhookServer {
   static {
     ServerLimits.apply();
@@ -36,12 +35,16 @@ public final class AdmissionServer implements WebhookServer {
   private final AdmissionHandler handler;
   private final BodyReader bodies = new BodyReader();
   private final ReviewExecutor reviewExecutor;
+  private final Executor exchanges;
   private @Nullable HttpsServer server;
-  private @Nullable ExecutorService threads;
 
   public AdmissionServer(
-      int port, ReloadableKeyStore keys, CertificateReloader reloader, AdmissionHandler handler) {
-    this(port, keys, reloader, handler, new ReviewExecutor(ServerLimits.REVIEW_TIMEOUT));
+      int port,
+      ReloadableKeyStore keys,
+      CertificateReloader reloader,
+      AdmissionHandler handler,
+      Executor exchanges) {
+    this(port, keys, reloader, handler, exchanges, new ReviewExecutor(ServerLimits.REVIEW_TIMEOUT));
   }
 
   public AdmissionServer(
@@ -49,7 +52,9 @@ public final class AdmissionServer implements WebhookServer {
       ReloadableKeyStore keys,
       CertificateReloader reloader,
       AdmissionHandler handler,
+      Executor exchanges,
       ReviewExecutor reviewExecutor) {
+    this.exchanges = exchanges;
     this.reviewExecutor = reviewExecutor;
     this.port = port;
     this.keys = keys;
@@ -69,10 +74,9 @@ public final class AdmissionServer implements WebhookServer {
 
   private void listen() {
     try {
-      HttpsServer https = HttpsServer.create(new InetSocketAddress(port), 0);
+      HttpsServer https = HttpsServer.create(new InetSocketAddress(port), /* backlog= */ 1024);
       https.setHttpsConfigurator(configurator());
-      ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-      https.setExecutor(executor);
+      https.setExecutor(exchanges);
       for (WebhookPath.Task task : WebhookPath.Task.values()) {
         for (ValidatedResourceKind kind : ValidatedResourceKind.values()) {
           WebhookPath target = new WebhookPath(task, kind);
@@ -89,7 +93,7 @@ public final class AdmissionServer implements WebhookServer {
           });
       https.start();
       server = https;
-      threads = executor;
+
     } catch (IOException taken) {
       throw new UncheckedIOException("Cannot listen on port " + port + ": " + taken, taken);
     }
@@ -123,16 +127,18 @@ public final class AdmissionServer implements WebhookServer {
   }
 
   @Override
+  public boolean isStuck() {
+    return reviewExecutor.isStuck();
+  }
+
+  @Override
   public synchronized void close() {
     reloader.close();
     if (server != null) {
       server.stop(SHUTDOWN_SECONDS);
       server = null;
     }
-    if (threads != null) {
-      threads.shutdownNow();
-      threads = null;
-    }
+
     reviewExecutor.close();
   }
 }

@@ -27,6 +27,7 @@ final class ReviewExecutor implements AutoCloseable {
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("review-", 0).factory());
   private final Semaphore free = new Semaphore(MAX_CONCURRENT);
   private final Duration limit;
+  private volatile long lastStart = System.nanoTime();
 
   /**
    * Creates the executor.
@@ -56,7 +57,13 @@ final class ReviewExecutor implements AutoCloseable {
     }
   }
 
+  /** Returns whether every thread has been busy with one review for ten times its timeout. */
+  boolean isStuck() {
+    return free.availablePermits() == 0 && System.nanoTime() - lastStart > 10 * limit.toNanos();
+  }
+
   private Future<HttpReply> begin(Supplier<HttpReply> review, Runnable afterwards) {
+    lastStart = System.nanoTime();
     return threads.submit(
         () -> {
           try {

@@ -2,6 +2,7 @@ package io.acko.adapters.webhook.server;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.acko.adapters.crd.mapping.BoundedJson;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,16 +82,10 @@ final class ReviewHandler implements HttpHandler {
   }
 
   private HttpReply reviewed(byte[] bytes) {
-    return ReviewJson.read(bytes)
+    return BoundedJson.ofReview(bytes)
         .map(ReviewRequest::read)
         .map(this::answered)
-        .orElseGet(
-            () ->
-                HttpReply.error(
-                    400,
-                    "the body must be a JSON object of at most "
-                        + ReviewJson.MAX_DEPTH
-                        + " levels"));
+        .orElseGet(() -> HttpReply.error(400, "the body must be a JSON object"));
   }
 
   private HttpReply answered(ReviewRequest.Parsed reading) {

@@ -22,7 +22,9 @@ public final class ServerLimits {
    */
   private static final Duration IDLE = Duration.ofMinutes(2);
 
-  private static final int CONNECTIONS = 256;
+  /** More than the ephemeral ports of one client. A silent connection costs no thread or buffer. */
+  private static final int CONNECTIONS = 40_000;
+
   private static final int HEADER_BYTES = 16 * 1024;
   private static final int HEADERS = 100;
 

@@ -11,6 +11,11 @@ public interface WebhookServer extends AutoCloseable {
   /** Returns why the server is not ready, or empty if it is. */
   Optional<String> notReadyReason();
 
+  /** Returns whether reviews that never end have taken every thread, which only a restart cures. */
+  default boolean isStuck() {
+    return false;
+  }
+
   /** Completes running requests and accepts no new ones. */
   @Override
   void close();

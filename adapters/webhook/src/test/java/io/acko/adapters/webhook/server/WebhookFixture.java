@@ -1,6 +1,7 @@
 package io.acko.adapters.webhook.server;
 
 import io.acko.adapters.crd.cron.UnixCronCalendar;
+import io.acko.adapters.crd.mapping.BoundedJson;
 import io.acko.adapters.simulation.kubernetes.SimulatedWebhookCertificateStore;
 import io.acko.adapters.webhook.certificate.CertificateIssuer;
 import io.acko.adapters.webhook.certificate.CertificateReloader;
@@ -91,7 +92,12 @@ final class WebhookFixture implements AutoCloseable {
     keeper.reload();
     server =
         new AdmissionServer(
-            0, keys, keeper, new AdmissionHandler(admission), new ReviewExecutor(limit));
+            0,
+            keys,
+            keeper,
+            new AdmissionHandler(admission),
+            Thread::startVirtualThread,
+            new ReviewExecutor(limit));
     server.start();
   }
 
@@ -176,7 +182,9 @@ final class WebhookFixture implements AutoCloseable {
   }
 
   static JsonObject response(String review) {
-    return ReviewJson.read(review.getBytes(StandardCharsets.UTF_8)).orElseThrow().map("response");
+    return BoundedJson.ofReview(review.getBytes(StandardCharsets.UTF_8))
+        .orElseThrow()
+        .map("response");
   }
 
   static HttpResponse<String> send(HttpClient client, HttpRequest request) {

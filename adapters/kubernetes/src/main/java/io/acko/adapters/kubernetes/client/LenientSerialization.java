@@ -1,0 +1,98 @@
+package io.acko.adapters.kubernetes.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.acko.adapters.crd.mapping.BoundedJson;
+import io.acko.domain.admission.SpecLimits;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import tools.jackson.core.type.TypeReference;
+
+/**
+ * Reads the lists and watch events of the informers, so that one unreadable object cannot break
+ * them. Such an object stays in the cache, with the cause in its metadata (ADR 0093).
+ */
+public final class LenientSerialization extends KubernetesSerialization {
+  /** Returns why a part of a cached object is missing, if one is. */
+  public static Optional<String> unreadable(HasMetadata object) {
+    return Optional.ofNullable(
+            object.getMetadata().getAdditionalProperties().get(SpecLimits.UNREADABLE))
+        .map(Object::toString);
+  }
+
+  @Override
+  public <T> T unmarshal(InputStream input, TypeReference<T> type) {
+    byte[] bytes;
+    try (input) {
+      bytes = input.readAllBytes();
+    } catch (IOException e) {
+      throw new KubernetesClientException("cannot read the response", e);
+    }
+    Optional<JsonObject> parsed = BoundedJson.ofApiServer(bytes);
+    if (parsed.isEmpty()) {
+      return super.unmarshal(new ByteArrayInputStream(bytes), type);
+    }
+    JsonObject response = mapObjects(parsed.get(), LenientSerialization::marked);
+    try {
+      return bind(response, type);
+    } catch (RuntimeException _) {
+      return bind(mapObjects(response, object -> bindable(object, response, type)), type);
+    }
+  }
+
+  private <T> T bind(JsonObject json, TypeReference<T> type) {
+    return super.unmarshal(new ByteArrayInputStream(JsonPrinter.print(json).getBytes(UTF_8)), type);
+  }
+
+  /** Keeps only the metadata of an object that does not fit the client's model class. */
+  private JsonObject bindable(JsonObject object, JsonObject response, TypeReference<?> type) {
+    try {
+      bind(response.has("items") ? response.with("items", JsonArray.of(object)) : response, type);
+      return object;
+    } catch (RuntimeException _) {
+      JsonObject identity =
+          JsonObject.build()
+              .put("apiVersion", object.get("apiVersion"))
+              .put("kind", object.get("kind"))
+              .put("metadata", object.map("metadata"))
+              .build();
+      return withCause(identity, "a field has an unexpected type or value");
+    }
+  }
+
+  private static JsonObject mapObjects(JsonObject response, UnaryOperator<JsonObject> change) {
+    if (response.has("items")) {
+      return response.with(
+          "items", JsonArray.of(response.list("items").maps().stream().map(change).toList()));
+    }
+    return response.has("object")
+        ? response.with("object", change.apply(response.map("object")))
+        : response;
+  }
+
+  /** Also drops the managed fields, which are about half of an object's size. */
+  private static JsonObject marked(JsonObject whole) {
+    JsonObject object = UncachedReader.stripped(whole);
+    return object.entries().values().stream()
+        .flatMap(section -> section.asMap().text(SpecLimits.UNREADABLE).stream())
+        .findFirst()
+        .map(why -> withCause(object, why))
+        .orElse(object);
+  }
+
+  /** The mark in the spec fails the validation of our own resources. Their status is rewritten. */
+  private static JsonObject withCause(JsonObject object, String why) {
+    JsonObject mark = JsonObject.of(SpecLimits.UNREADABLE, why);
+    JsonObject marked = object.overlaidBy(JsonObject.of("metadata", mark));
+    return why.startsWith("status.") ? marked : marked.overlaidBy(JsonObject.of("spec", mark));
+  }
+}

@@ -1,0 +1,10 @@
+package io.acko.adapters.observability.metrics;
+
+import java.util.List;
+
+/** The cached objects of which a part could not be read. Read at every scrape. */
+@FunctionalInterface
+public interface UnreadableObjects {
+  /** Returns the kind, namespace and name of each. */
+  List<List<String>> list();
+}

@@ -1,0 +1,34 @@
+package io.acko.bootstrap.lifecycle;
+
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs each exchange of an HTTP server on a virtual thread. Beyond a limit it interrupts the
+ * oldest, which closes its connection. Refusing the newest instead would let slow clients lock out
+ * the kubelet and the API server (ADR 0093).
+ */
+public final class HttpExchangeExecutor implements Executor {
+  private static final int MAX_RUNNING = 256;
+
+  private final SequencedSet<Thread> running = new LinkedHashSet<>();
+
+  @Override
+  public synchronized void execute(Runnable exchange) {
+    if (running.size() >= MAX_RUNNING) {
+      running.removeFirst().interrupt();
+    }
+    running.add(Thread.startVirtualThread(() -> run(exchange)));
+  }
+
+  private void run(Runnable exchange) {
+    try {
+      exchange.run();
+    } finally {
+      synchronized (this) {
+        running.remove(Thread.currentThread());
+      }
+    }
+  }
+}

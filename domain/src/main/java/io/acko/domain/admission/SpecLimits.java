@@ -1,0 +1,116 @@
+package io.acko.domain.admission;
+
+import io.acko.domain.failure.Severity;
+import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
+import io.acko.domain.json.JsonValue;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Limits the size of a spec, so that no rule and no policy does unbounded work. It is checked
+ * before anything else reads the spec (ADR 0093).
+ */
+public final class SpecLimits {
+  /** The field that replaces those which could not be read. Its value names one and says why. */
+  public static final String UNREADABLE = "acko.io/unreadable";
+
+  /** The most characters of a key, and of a string outside of {@link #LONG_TEXTS}. */
+  public static final int MAX_LENGTH = 4096;
+
+  /** Fields that Kubernetes gets as they are, and that may hold scripts or certificates. */
+  public static final Set<String> LONG_TEXTS =
+      Set.of("annotations", "args", "command", "env", "customRules");
+
+  private static final int MAX_DEPTH = 32;
+  private static final int MAX_VALUES = 10_000;
+
+  private SpecLimits() {}
+
+  /**
+   * Returns the most items of a list. Lists that contain each other multiply the work of a rule.
+   */
+  public static int maxItems(String field) {
+    return switch (field) {
+      case "racks" -> 32;
+      case "volumes", "sidecars", "initContainers" -> 128;
+      default -> 1024;
+    };
+  }
+
+  /** Returns the spec with {@link #UNREADABLE} in place of the fields that exceed a limit. */
+  public static JsonObject bounded(JsonObject spec) {
+    JsonObject result = spec;
+    int remaining = MAX_VALUES;
+    for (Map.Entry<String, JsonValue> field : spec.entries().entrySet()) {
+      String name = field.getKey();
+      Optional<String> excess = excess(name, field.getValue(), 1, false);
+      int size = excess.isPresent() ? 0 : size(field.getValue());
+      if (excess.isPresent() || size > remaining) {
+        String why = excess.orElse(name + " takes the spec beyond " + MAX_VALUES + " values");
+        result = result.without(name).with(UNREADABLE, JsonValue.of("spec." + why));
+      } else {
+        remaining -= size;
+      }
+    }
+    return result;
+  }
+
+  /** Returns the error of a spec that exceeds a limit, or did so before it was {@link #bounded}. */
+  public static Optional<ValidationFinding> violation(JsonObject spec) {
+    return bounded(spec)
+        .text(UNREADABLE)
+        .map(
+            why ->
+                new ValidationFinding(
+                    "resource-too-large",
+                    Severity.ERROR,
+                    "spec",
+                    "",
+                    "cannot be read: " + why,
+                    "remove that field or make it smaller"));
+  }
+
+  /** Returns the path of the first value that exceeds a limit, followed by that limit. */
+  private static Optional<String> excess(
+      String name, JsonValue value, int depth, boolean inLongText) {
+    boolean mayBeLong = inLongText || LONG_TEXTS.contains(name);
+    int maxItems = maxItems(name);
+    if (name.length() > MAX_LENGTH) {
+      return Optional.of("* has a key of more than " + MAX_LENGTH + " characters");
+    }
+    if (depth > MAX_DEPTH) {
+      return Optional.of(name + " is nested more than " + MAX_DEPTH + " levels deep");
+    }
+    return switch (value) {
+      case JsonString(String text) when text.length() > MAX_LENGTH && !mayBeLong ->
+          Optional.of(name + " has more than " + MAX_LENGTH + " characters");
+      case JsonArray list when list.items().size() > maxItems ->
+          Optional.of(name + " has more than " + maxItems + " items");
+      case JsonArray list ->
+          list.items().stream()
+              .flatMap(item -> excess("[*]", item, depth + 1, mayBeLong).stream())
+              .findFirst()
+              .map(name::concat);
+      case JsonObject object ->
+          object.entries().entrySet().stream()
+              .flatMap(one -> excess(one.getKey(), one.getValue(), depth + 1, mayBeLong).stream())
+              .findFirst()
+              .map(path -> name + "." + path);
+      case JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ -> Optional.empty();
+    };
+  }
+
+  private static int size(JsonValue value) {
+    Collection<JsonValue> children =
+        value instanceof JsonObject object ? object.entries().values() : value.asList().items();
+    return 1 + children.stream().mapToInt(SpecLimits::size).sum();
+  }
+}
