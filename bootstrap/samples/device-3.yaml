@@ -10,7 +10,6 @@ spec:
   lifecycle:
     onPlannedRestart: Refill # deleted records stay deleted when the operator restarts a pod
   storage:
-    cleanupThreads: 2
     blockVolumePolicy: {initMethod: dd, wipeMethod: headerCleanup}
     filesystemVolumePolicy: {initMethod: deleteFiles}
     volumes:

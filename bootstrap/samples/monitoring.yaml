@@ -33,4 +33,4 @@ spec:
     namespaces:
       - name: test
         replication-factor: 2
-        storage-engine: {type: memory, data-size: 1073741824}
+        storage-engine: {type: memory, data-size: 1G}

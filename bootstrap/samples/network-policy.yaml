@@ -25,6 +25,6 @@ spec:
     namespaces:
       - name: test
         replication-factor: 2
-        storage-engine: {type: memory, data-size: 1073741824}
+        storage-engine: {type: memory, data-size: 1G}
     logging:
       - {name: console, context: any info}

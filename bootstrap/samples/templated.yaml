@@ -18,7 +18,6 @@ spec:
   aerospikeConfig:
     service:
       cgroup-mem-tracking: true
-      proto-fd-max: 12000
     namespaceDefaults:
       replication-factor: 2
 ---

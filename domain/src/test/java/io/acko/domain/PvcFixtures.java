@@ -31,7 +31,11 @@ public final class PvcFixtures {
             .map("metadata")
             .with("name", JsonValue.of(ref.name()))
             .with("namespace", JsonValue.of(Clusters.KEY.namespace()));
-    JsonObject bound = JsonObject.build().put("phase", "Bound").build();
+    JsonObject bound =
+        JsonObject.build()
+            .put("phase", "Bound")
+            .put("capacity", template.at("spec", "resources", "requests"))
+            .build();
     return stored(
         ref, "uid-" + ref.name(), template.with("metadata", metadata).with("status", bound), false);
   }

@@ -62,7 +62,7 @@ public final class TestPod {
             0,
             false,
             false,
-            new Revision(none, "", "", "", "", "", List.of()),
+            new Revision(none, "", "", "", "", "", "", List.of()),
             new Network(
                 none, Optional.of("10.0.0.1"), Optional.of("192.168.0.1"), 3000, false, none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
@@ -100,7 +100,7 @@ public final class TestPod {
   public TestPod revision(String id, String image, String configHash, String podSpecHash) {
     revision =
         new Revision(
-            Optional.of(id), image, configHash, podSpecHash, "", "", revision.serverMounts());
+            Optional.of(id), image, configHash, podSpecHash, "", "", "", revision.serverMounts());
     return this;
   }
 
@@ -113,6 +113,7 @@ public final class TestPod {
             revision.podSpecHash(),
             revision.templateHash(),
             revision.blockedNodes(),
+            revision.customMetadata(),
             mounts);
     return this;
   }
@@ -126,6 +127,7 @@ public final class TestPod {
             hash,
             revision.templateHash(),
             revision.blockedNodes(),
+            revision.customMetadata(),
             revision.serverMounts());
     return this;
   }
@@ -139,6 +141,7 @@ public final class TestPod {
             revision.podSpecHash(),
             hash,
             revision.blockedNodes(),
+            revision.customMetadata(),
             revision.serverMounts());
     return this;
   }

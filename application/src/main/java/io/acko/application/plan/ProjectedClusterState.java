@@ -47,6 +47,7 @@ public final class ProjectedClusterState {
         case WriteStep.Scale _,
             WriteStep.RestartPod _,
             WriteStep.RecordConfigHash _,
+            WriteStep.PatchPod _,
             WriteStep.Annotate _,
             WriteStep.SetReadinessGate _,
             WriteStep.SendInfoCommands _ -> {
@@ -86,7 +87,7 @@ public final class ProjectedClusterState {
             0,
             /* terminating= */ false,
             /* forceDeleted= */ false,
-            new ObservedPod.Revision(none, "", "", "", "", "", List.of()),
+            new ObservedPod.Revision(none, "", "", "", "", "", "", List.of()),
             new ObservedPod.Network(none, none, none, 0, false, none),
             new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new ObservedPod.Readiness(/* ready= */ true, Optional.empty(), false, false, false),

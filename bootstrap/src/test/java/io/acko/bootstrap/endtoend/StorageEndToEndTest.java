@@ -190,7 +190,7 @@ class StorageEndToEndTest {
           .replace("  name: device-3\nspec", "  name: device-3\n  " + annotations + "\nspec")
           .replace(
               "  size: 3\n",
-              "  size: " + size + "\n  podSpec: {metadata: {labels: {round: " + round + "}}}\n");
+              "  size: " + size + "\n  podSpec: {imagePullSecrets: [{name: r" + round + "}]}\n");
     } catch (IOException unreadable) {
       throw new AssertionError(unreadable);
     }

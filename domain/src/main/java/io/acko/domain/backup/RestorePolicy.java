@@ -186,7 +186,10 @@ record RestorePolicy(
     if (records.isEmpty() || room.isEmpty()) {
       return Optional.of(job.waitingForCluster("the usage of namespace " + name + " is unknown"));
     }
-    if (records.get() > 0 && namespace.records() > 0 && !repeated && expectsNoRecords()) {
+    boolean mayWrite =
+        namespace.records() > 0
+            || restore.status().backup().orElseThrow().id().equals(BackupId.PLAIN);
+    if (records.get() > 0 && mayWrite && !repeated && expectsNoRecords()) {
       return failure(
           FailureReason.NAMESPACE_NOT_EMPTY,
           "Namespace %s already has %d records".formatted(name, records.get()));
@@ -229,8 +232,7 @@ record RestorePolicy(
                 report(
                     job.succeeded(
                             BackupReason.BACKUP_FOUND,
-                            "Found %d records in %s"
-                                .formatted(summary.records(), summary.location()),
+                            "Found the backup " + summary.location(),
                             List.of())
                         .withState(JobProgress.State.WAITING),
                     restore.status().withBackup(summary)))

@@ -46,16 +46,17 @@ public record PodTemplate(
 
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
-    JsonObject metadata = metadata();
+    JsonObject own = metadata(CustomMetadata.NONE);
+    JsonObject metadata = metadata(spec.pod().metadata());
     JsonObject annotations = metadata.map("annotations");
     JsonObject template = JsonObject.of("spec", podSpec());
     String digest =
         JsonDigest.of(
             template.with(
                 "metadata",
-                metadata.with(
+                own.with(
                     "annotations",
-                    annotations
+                    own.map("annotations")
                         .without(ObjectNames.CONFIG_HASH)
                         .without(ObjectNames.POD_SPEC_HASH))));
     return template.with(
@@ -64,8 +65,7 @@ public record PodTemplate(
             "annotations", annotations.with(ObjectNames.TEMPLATE_HASH, JsonValue.of(digest))));
   }
 
-  private JsonObject metadata() {
-    CustomMetadata user = spec.pod().metadata();
+  private JsonObject metadata(CustomMetadata user) {
     NetworkSettings networking = spec.networking();
     JsonObjectBuilder annotations =
         JsonObject.build()
@@ -73,6 +73,7 @@ public record PodTemplate(
             .putText("kubernetes.io/egress-bandwidth", networking.egressBandwidth())
             .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash())
             .put(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, rack))
+            .putText(ObjectNames.CUSTOM_METADATA, PodMetadata.index(user))
             .putText(ObjectNames.VOLUME_INIT_ID, mark.map(VolumeInitMarker::text));
     if (spec.pod().readinessGate()) {
       // Not spec.readinessGates, with which only the operator could make a new pod Ready.

@@ -15,7 +15,6 @@ import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.PodProfile;
-import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -54,7 +53,7 @@ public final class PvcManifest {
     return merged.build();
   }
 
-  /** The desired state of a PVC. It never shrinks, and it can grow only once it is bound. */
+  /** The desired state of a PVC. Its request is lowered only to correct a failed expansion. */
   public static Manifest of(ObservedCluster observed, Pvc pvc) {
     ClusterResource owner = observed.resource();
     PodProfile profile =
@@ -64,7 +63,9 @@ public final class PvcManifest {
     if (pvc.volumeIn(owner.spec()).map(Volume::source).orElse(null)
         instanceof VolumeSource.PvcTemplate desired) {
       user = desired.metadata();
-      size = pvc.isBound() && isLarger(desired.size(), size) ? desired.size() : size;
+      // The API server accepts a lower request only if it still exceeds the capacity.
+      String floor = pvc.resizeError().isPresent() ? pvc.capacity() : size;
+      size = pvc.isBound() && Quantity.isLarger(desired.size(), floor) ? desired.size() : size;
     }
     ObjectRef ref = pvc.object().ref();
     JsonObject metadata =
@@ -107,14 +108,5 @@ public final class PvcManifest {
 
   static JsonObject resources(String size) {
     return JsonObject.of("requests", JsonObject.of("storage", size));
-  }
-
-  /** Compares two quantities by value; a malformed one counts as 0. */
-  static boolean isLarger(String size, String other) {
-    return bytes(size).compareTo(bytes(other)) > 0;
-  }
-
-  private static BigDecimal bytes(String size) {
-    return Quantity.parse(size).orElse(BigDecimal.ZERO);
   }
 }

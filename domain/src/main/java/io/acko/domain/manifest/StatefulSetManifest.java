@@ -61,8 +61,8 @@ public final class StatefulSetManifest {
    * The {@code volumeClaimTemplates} of a rack.
    *
    * <p>They are immutable, so those of an existing StatefulSet keep their labels, their annotations
-   * and their smaller size, and each PVC is updated instead. Recreating the StatefulSet would leave
-   * its pods without a controller for a moment.
+   * and their size, and each PVC is updated instead. Recreating the StatefulSet would leave its
+   * pods without a controller for a moment.
    */
   public static JsonArray claimTemplates(
       ClusterResource owner, Rack rack, Optional<ObservedObject> existing, PodProfile profile) {
@@ -77,8 +77,7 @@ public final class StatefulSetManifest {
           JsonObject kept = old.get().map("metadata");
           metadata.putUnlessEmpty("labels", kept.map("labels"));
           metadata.putUnlessEmpty("annotations", kept.map("annotations"));
-          String oldSize = old.get().text("spec", "resources", "requests", "storage").orElse("");
-          size = PvcManifest.isLarger(oldSize, size) ? size : oldSize;
+          size = old.get().text("spec", "resources", "requests", "storage").orElse(size);
         } else {
           JsonObject state =
               JsonObject.build()

@@ -42,6 +42,7 @@ public record ObservedPod(
    * @param configHash see {@link ConfigHash}
    * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}
    * @param blockedNodes identifies the node block list that the pod was created with
+   * @param customMetadata see {@link ObjectNames#CUSTOM_METADATA}
    */
   public record Revision(
       Optional<String> name,
@@ -50,6 +51,7 @@ public record ObservedPod(
       String podSpecHash,
       String templateHash,
       String blockedNodes,
+      String customMetadata,
       List<Mount> serverMounts) {
     public Revision {
       serverMounts = List.copyOf(serverMounts);

@@ -1,6 +1,7 @@
 package io.acko.domain.plan;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -84,6 +85,15 @@ public sealed interface WriteStep {
     @Override
     public boolean requiresFreshRead() {
       return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
+    }
+  }
+
+  /** Merges labels and annotations into a pod's metadata. A null value removes its key. */
+  record PatchPod(ObjectRef target, JsonObject metadata, WritePrecondition precondition)
+      implements ApiWrite {
+    @Override
+    public boolean isBestEffort() {
+      return true;
     }
   }
 

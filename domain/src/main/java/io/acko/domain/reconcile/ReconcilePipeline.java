@@ -23,9 +23,11 @@ import io.acko.domain.policy.resources.ConfigMapPolicy;
 import io.acko.domain.policy.resources.MonitoringPolicy;
 import io.acko.domain.policy.resources.NetworkIsolationPolicy;
 import io.acko.domain.policy.resources.PodDependenciesPolicy;
+import io.acko.domain.policy.resources.PodMetadataPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
+import io.acko.domain.policy.resources.VolumeCapacityPolicy;
 import io.acko.domain.policy.rollout.LostPodPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
 import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
@@ -58,6 +60,7 @@ final class ReconcilePipeline {
   private static final ReconcilePolicy DELETION_PROTECTION = new DeletionProtectionPolicy();
   private static final ReconcilePolicy DELETION = new DeletionPolicy();
   private static final ReconcilePolicy DISRUPTION_BUDGET = new PdbPolicy();
+  private static final ReconcilePolicy VOLUME_CAPACITY = new VolumeCapacityPolicy();
   private static final ReconcilePolicy HIBERNATION = new HibernationPolicy();
   private static final List<ReconcilePolicy> SPEC_GUARDS =
       List.of(new TemplateSnapshotPolicy(), new DataLossGuardPolicy());
@@ -142,14 +145,17 @@ final class ReconcilePipeline {
 
   /** Writes the Kubernetes objects. This stops no pod. */
   private static void converge(PlanBuilder plan) {
+    plan.addIndependent(new PvcPolicy());
+    plan.add(VOLUME_CAPACITY);
     plan.addIndependent(new ConfigMapPolicy());
     plan.addIndependent(new ServicePolicy());
     plan.addIndependent(new NetworkIsolationPolicy());
-    plan.addIndependent(new PvcPolicy());
+
     // No pod may start without its configuration and network policy, and a rejected PVC resize
     // must change no pod.
     plan.addIndependent(
         new StatefulSetPolicy(), FINALIZER, CONFIG_MAP, NETWORK_CREATION, PVC_RESIZE);
+    plan.addIndependent(new PodMetadataPolicy());
     plan.add(new BootstrapPolicy());
     plan.addMonitoring(new MonitoringPolicy());
   }
@@ -175,7 +181,7 @@ final class ReconcilePipeline {
   /** Returns whether the spec is valid and complete, loses no data and awaits no preflight. */
   static boolean acceptsSpec(ReconcileContext context) {
     List<ReconcilePolicy> preflight = context.isHibernating() ? List.of() : PREFLIGHT;
-    return Stream.of(List.of(VALIDATION), SPEC_GUARDS, preflight)
+    return Stream.of(List.of(VALIDATION), SPEC_GUARDS, preflight, List.of(VOLUME_CAPACITY))
         .flatMap(List::stream)
         .map(policy -> policy.evaluate(context))
         .noneMatch(

@@ -15,7 +15,7 @@ public sealed interface BackupDestination {
 
   /** Returns the location of one backup for display. */
   default String url(BackupId backup) {
-    return url() + "/" + backup.text();
+    return backup.equals(BackupId.PLAIN) ? url() : url() + "/" + backup.text();
   }
 
   /**

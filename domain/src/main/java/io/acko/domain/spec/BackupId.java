@@ -17,6 +17,9 @@ public record BackupId(String text) implements Comparable<BackupId> {
   /** The form of an id, as an extended regular expression. */
   public static final String PATTERN = "[0-9]{8}T[0-9]{6}Z-[a-z0-9.-]+";
 
+  /** Stands for the files of asbackup or absctl in the source itself, which have no manifest. */
+  public static final BackupId PLAIN = new BackupId("plain");
+
   private static final int MAX_NAME = 63;
   private static final Pattern FORM = Pattern.compile(PATTERN);
   private static final DateTimeFormatter TIME =

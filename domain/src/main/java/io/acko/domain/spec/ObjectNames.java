@@ -91,6 +91,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String PREFLIGHT_FILE = "preflight.acko.io/";
 
   public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
+
+  /** Pod annotation: a hash of {@code spec.podSpec.metadata}, followed by its keys. */
+  public static final String CUSTOM_METADATA = "acko.io/custom-metadata";
+
   public static final String FINALIZER = "acko.io/storage-finalizer";
   public static final String READINESS_GATE = "acko.io/aerospike-ready";
 

@@ -54,4 +54,9 @@ public final class Quantity {
   private static BigDecimal rounded(BigDecimal number) {
     return number.setScale(9, RoundingMode.UP);
   }
+
+  /** Compares two quantities by value; a malformed one counts as 0. */
+  public static boolean isLarger(String size, String other) {
+    return parse(size).orElse(BigDecimal.ZERO).compareTo(parse(other).orElse(BigDecimal.ZERO)) > 0;
+  }
 }

@@ -184,6 +184,21 @@ public enum Reason {
       Category.BLOCKED,
       "the spec is not applied because it would lose the data of a namespace",
       "restore the namespace, its storage and its replication factor, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  WAITING_FOR_VOLUME_EXPANSION(
+      "WaitingForVolumeExpansion",
+      Category.WAITING,
+      "the spec has larger data files than a PVC can hold yet",
+      "if the PVC does not grow, check its events, or revert the size and the filesize"),
+  VOLUME_EXPANSION_FAILED(
+      "VolumeExpansionFailed",
+      Category.OTHER,
+      "the storage driver cannot expand a PVC",
+      "fix what the driver reports, or set a smaller or the previous size in spec.storage"),
+  RESTART_IGNORED(
+      "RolloutRestartIgnored",
+      Category.SPEC_WARNING,
+      "kubectl rollout restart does not restart Aerospike pods, because it would skip the safety checks",
+      "run acko restart with the name of the cluster"),
   STALE_PVC(
       "StalePVC",
       Category.BLOCKED,

@@ -45,10 +45,6 @@ public record RuleExample(String rule, boolean valid, String text, AdmissionRequ
               + " Block}}, aerospike: {path: /dev/xvda}}]}",
           "$LONG",
           "/" + "a".repeat(1100),
-          "$RACKS65",
-          IntStream.rangeClosed(1, 65)
-              .mapToObj(id -> "{id: " + id + "}")
-              .collect(Collectors.joining(", ", "[", "]")),
           "$XFILES",
           IntStream.range(0, 129)
               .mapToObj(i -> "/d/f" + i)

@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.spec.ClusterSpec;
@@ -31,7 +30,15 @@ final class DataSafetyUpdateRules {
                   + "of a StatefulSet are immutable",
               "revert the change, or add a rack with the new storage and remove the old "
                   + "rack after the data has migrated",
-              UpdateRules.of(DataSafetyUpdateRules::claims)),
+              UpdateRules.of(
+                  (before, after) -> claims(before, after, DataSafetyUpdateRules::changes))),
+          ValidationRule.warning(
+              "claim-size-reduced",
+              "spec.storage.volumes",
+              "volume '{}' is reduced to {}, but a PVC keeps the capacity that it has",
+              "to move the data to smaller volumes, also replace the racks with new ones",
+              UpdateRules.of(
+                  (before, after) -> claims(before, after, DataSafetyUpdateRules::reductions))),
           ValidationRule.error(
               "server-cluster-name-changed",
               CONFIG + "service.cluster-name",
@@ -140,13 +147,20 @@ final class DataSafetyUpdateRules {
         .toList();
   }
 
-  private static Stream<RuleMatch> claims(ValidationInput before, ValidationInput after) {
+  /** Describes some of the differences between the PVC templates of a rack, by volume. */
+  private interface Comparison {
+    Map<String, String> apply(
+        Map<String, VolumeSource.PvcTemplate> before, Map<String, VolumeSource.PvcTemplate> after);
+  }
+
+  private static Stream<RuleMatch> claims(
+      ValidationInput before, ValidationInput after, Comparison comparison) {
     if (!before.isComplete() || !after.isComplete()) {
       return Stream.empty();
     }
     List<RuleMatch> matches = new ArrayList<>();
     List<Rack> racks = after.cluster().racks();
-    for (int i = 0; i < Math.min(racks.size(), ConfigValidator.MAX_RACKS); i++) {
+    for (int i = 0; i < racks.size(); i++) {
       Rack rack = racks.get(i);
       String path =
           rack.storage().isPresent()
@@ -158,7 +172,8 @@ final class DataSafetyUpdateRules {
           .filter(old -> wereCreated(claims(before.cluster(), old)))
           .ifPresent(
               old ->
-                  changes(claims(before.cluster(), old), claims(after.cluster(), rack))
+                  comparison
+                      .apply(claims(before.cluster(), old), claims(after.cluster(), rack))
                       .forEach((name, what) -> matches.add(RuleMatch.missing(path, name, what))));
     }
     return matches.stream().distinct();
@@ -199,11 +214,7 @@ final class DataSafetyUpdateRules {
 
   private static String difference(VolumeSource.PvcTemplate old, VolumeSource.PvcTemplate now) {
     List<String> what = new ArrayList<>();
-    if (!old.size().equals(now.size())
-        && !Quantity.same(old.size(), now.size())
-        && !hasGrown(old.size(), now.size())) {
-      what.add("size from " + old.size() + " to " + now.size());
-    }
+
     if (!old.storageClass().equals(now.storageClass())) {
       what.add(
           "storage class from '%s' to '%s'"
@@ -221,10 +232,17 @@ final class DataSafetyUpdateRules {
     return String.join(", ", what);
   }
 
-  /** Expansion is allowed here; the API server decides whether the storage class supports it. */
-  private static boolean hasGrown(String old, String now) {
-    return Quantity.parse(old)
-        .flatMap(was -> Quantity.parse(now).filter(is -> is.compareTo(was) > 0))
-        .isPresent();
+  /** A smaller size is admitted, because it may take back an expansion that has failed. */
+  private static Map<String, String> reductions(
+      Map<String, VolumeSource.PvcTemplate> before, Map<String, VolumeSource.PvcTemplate> after) {
+    Map<String, String> reduced = new LinkedHashMap<>();
+    after.forEach(
+        (name, claim) -> {
+          if (before.containsKey(name)
+              && Quantity.isLarger(before.get(name).size(), claim.size())) {
+            reduced.put(name, claim.size());
+          }
+        });
+    return reduced;
   }
 }

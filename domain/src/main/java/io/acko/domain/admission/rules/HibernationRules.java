@@ -2,7 +2,6 @@ package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
-import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
@@ -96,7 +95,6 @@ final class HibernationRules {
   private static Stream<RuleMatch> lostMetadata(ValidationInput input) {
     ClusterSpec spec = input.cluster();
     return spec.racks().stream()
-        .limit(ConfigValidator.MAX_RACKS)
         .filter(_ -> spec.lifecycle().isHibernated() && !spec.skipWorkDirValidate())
         .filter(
             rack ->

@@ -3,7 +3,6 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 
-import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.json.JsonArray;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,12 +19,6 @@ final class RackRules {
               "is empty",
               "add at least one rack, such as {id: 1}, or remove rackConfig",
               RackRules::missing),
-          ValidationRule.error(
-              "racks-too-many",
-              "spec.rackConfig.racks",
-              "has {} racks, more than the limit of {}",
-              "use at most {} (a cluster has at most 8 pods)",
-              RackRules::tooMany),
           ValidationRule.error(
               "rack-not-a-map",
               RACK,
@@ -87,14 +80,6 @@ final class RackRules {
             && needsRacks
             && (!(racks.value() instanceof JsonArray) || racks.value().isEmpty())
         ? Stream.of(racks.missing())
-        : Stream.empty();
-  }
-
-  private static Stream<RuleMatch> tooMany(ValidationInput input) {
-    int max = ConfigValidator.MAX_RACKS;
-    long racks = input.racks().count();
-    return racks > max
-        ? Stream.of(input.spec().at("rackConfig", "racks").missing(racks, max, max))
         : Stream.empty();
   }
 

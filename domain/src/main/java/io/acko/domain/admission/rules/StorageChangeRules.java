@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
@@ -107,10 +106,7 @@ final class StorageChangeRules {
         Stream.of(before, after).anyMatch(one -> one.cluster().lifecycle().isHibernated());
     return written(before).filter(_ -> before.isComplete() && after.isComplete()).stream()
         .flatMap(
-            spec ->
-                spec.racks().stream()
-                    .limit(ConfigValidator.MAX_RACKS)
-                    .map(rack -> new Change(spec, after, rack, hibernated)));
+            spec -> spec.racks().stream().map(rack -> new Change(spec, after, rack, hibernated)));
   }
 
   /**

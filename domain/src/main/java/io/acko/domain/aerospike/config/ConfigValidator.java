@@ -16,14 +16,9 @@ import java.util.stream.IntStream;
  * Validates the Aerospike configuration of every rack against the parameter table for the image's
  * version.
  *
- * @param results one result per rack, in rack order, up to {@link #MAX_RACKS}
+ * @param results one result per rack, in rack order
  */
 public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> results) {
-  /**
-   * The maximum number of racks that are validated. Each rack's configuration is merged with the
-   * cluster's, so without a limit a 1 MB resource could take hours to validate.
-   */
-  public static final int MAX_RACKS = 64;
 
   private static final String CLUSTER = "spec.aerospikeConfig";
 
@@ -38,7 +33,6 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> res
     return new ConfigValidator(
         spec,
         spec.racks().stream()
-            .limit(MAX_RACKS)
             .map(rack -> ServerConfig.of(spec, rack))
             .map(config -> known.computeIfAbsent(config, one -> one.validate(names, spec)))
             .toList());

@@ -23,6 +23,11 @@ enum ConfigNormalizationRules implements ConfigRule {
       "namespaces[*].storage-engine.devices",
       "'devices' is not an Aerospike parameter and is treated as 'device'",
       "rename it to device"),
+  FILES(
+      "config-files-translated",
+      "namespaces[*].storage-engine.files",
+      "'files' is not an Aerospike parameter and is treated as 'file'",
+      "rename it to file"),
   IN_MEMORY(
       "config-data-in-memory-translated",
       "namespaces[*].storage-engine.data-in-memory",

@@ -42,7 +42,8 @@ record LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> f
     }
     String here = path + "." + StorageEngine.SECTION;
     JsonObject engine = typed(written.get());
-    engine = devices(here, engine);
+    engine = singular(here, engine, StorageEngine.DEVICE, ConfigNormalizationRules.DEVICES);
+    engine = singular(here, engine, "file", ConfigNormalizationRules.FILES);
     engine = inMemory(here, engine);
     Optional<JsonValue> misplaced = given.get(DATA_SIZE);
     engine = sized(path, engine, misplaced);
@@ -54,13 +55,13 @@ record LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> f
     return written.asMap().with("type", JsonValue.of(StorageEngine.type(written)));
   }
 
-  private JsonObject devices(String here, JsonObject engine) {
-    Optional<JsonValue> devices = engine.get("devices");
-    if (devices.isEmpty() || engine.get(StorageEngine.DEVICE).isPresent()) {
+  private JsonObject singular(String here, JsonObject engine, String name, ConfigRule rule) {
+    String plural = name + "s";
+    if (!engine.has(plural) || engine.has(name)) {
       return engine;
     }
-    findings.add(ConfigNormalizationRules.DEVICES.finding(here + ".devices"));
-    return engine.without("devices").with(StorageEngine.DEVICE, devices.get());
+    findings.add(rule.finding(here + "." + plural));
+    return engine.without(plural).with(name, engine.get(plural).orElseThrow());
   }
 
   private JsonObject inMemory(String here, JsonObject engine) {

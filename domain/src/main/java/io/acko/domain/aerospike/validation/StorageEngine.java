@@ -23,6 +23,6 @@ final class StorageEngine {
     JsonObject map = engine.asMap();
     return map.text("type")
         .or(engine::asText)
-        .orElse(map.get("file").or(() -> map.get(DEVICE)).isPresent() ? DEVICE : MEMORY);
+        .orElse(map.has("file") || map.has("files") || map.has(DEVICE) ? DEVICE : MEMORY);
   }
 }

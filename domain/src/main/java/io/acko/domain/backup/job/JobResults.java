@@ -241,7 +241,9 @@ public final class JobResults {
     List<BackupSummary.Namespace> namespaces =
         report.list("namespaces").maps().stream().map(JobResults::namespace).toList();
     return new BackupSummary(
-        BackupId.parse(text(report, "id")).orElseThrow(),
+        report.has("id", BackupId.PLAIN.text())
+            ? BackupId.PLAIN
+            : BackupId.parse(text(report, "id")).orElseThrow(),
         /* location= */ "",
         text(report, "serverVersion"),
         namespaces.stream().mapToLong(BackupSummary.Namespace::records).sum(),

@@ -337,6 +337,32 @@ final class JobScripts {
           """;
 
   /**
+   * {@code read_plain} writes a line to {@code plain} for each directory of asbackup or absctl: the
+   * source itself, or one directly in it. The header of a compressed file cannot be read, so the
+   * directory then names the namespace.
+   */
+  private static final String PLAIN =
+      """
+        read_plain() {
+          : >plain
+          [ "$KIND" != pvc ] || [ -e "$STORE" ] || return 0
+          run "list $URL" rclone lsf "$STORE/" --recursive --max-depth 2 --files-only --filter '- /lost+found/**'
+          ! grep -qE '^(owner[.]|manifest[.]json)' out ||
+            fail BackupNotFound "$URL is a single backup of the operator. Move its name from prefix to backupId"
+          awk -F / '/[.]asb$/ && !seen[NF > 1 ? $1 : ""]++' out >first
+          while read -r file; do
+            run "read $URL/$file" rclone cat --head 200 "$STORE/$file"
+            namespace=$(sed -n '2s/^# namespace //p' out) compression=NONE
+            [ -n "$namespace" ] || { namespace=$(basename "$(dirname "$URL/$file")") compression=ZSTD; }
+            ! cut -d ' ' -f 1 plain | grep -qxF -e "$namespace" ||
+              fail BackupNotFound "$URL has several directories for namespace $namespace. Set prefix to one of them"
+            echo "$namespace 0 0 0 1 $compression ${file%"${file##*/}"}" >>plain
+          done <first
+        }
+        selected() { awk 'index(" " ENVIRON["NAMESPACES"] " ", " " $1 " ")'; }
+        """;
+
+  /**
    * Reads the manifest of {@code $BACKUP_ID}, or else that of the last good backup of the cluster.
    * A damaged manifest is an error: falling back to an older backup would lose data without notice.
    *
@@ -345,9 +371,16 @@ final class JobScripts {
    */
   private static final String READ_MANIFEST =
       HISTORY
+          + PLAIN
           + """
-          if [ -n "${BACKUP_ID:-}" ]; then
-            list "$BACKUP_ID"
+                if [ "${BACKUP_ID:-}" = plain ]; then
+                  read_plain
+                  selected <plain >counts
+                  [ "$(wc -l <counts)" = "$(echo $NAMESPACES | wc -w)" ] || fail BackupNotFound "$URL no longer has all of $NAMESPACES"
+                  : >indexes
+                  exit
+                elif [ -n "${BACKUP_ID:-}" ]; then
+                  list "$BACKUP_ID"
             id=$(having manifest.json)
             : >history
           else
@@ -361,8 +394,12 @@ final class JobScripts {
               fail StoreUnavailable "The endpoint of $URL does not answer like an S3 store"
             fi
             [ -z "${BACKUP_ID:-}" ] || fail BackupNotFound "$URL/$BACKUP_ID has no manifest.json, so it is not a complete backup"
-            succeed NoBackup
-            exit
+            read_plain
+                        [ -s plain ] || { succeed NoBackup; exit; }
+                        warn "The files have no manifest. Not verified: that the backup is complete, that its files are unchanged, and that the namespaces have room. Compare the number of restored records with the old cluster"
+                        succeed Found "$(printf '"backup":{"id":"plain","sizeBytes":0,"namespaces":[%s],%s}' \\\\
+                          "$(sed -E 's/^([^ ]*).*/{"name":"\\\\1","records":0,"dataBytes":0}/; $!s/$/,/' plain | tr -d '\\\\n')" "$(warnings)")"
+                        exit
           fi
           run "read the manifest of $URL/$id" rclone copyto "$STORE/$id/manifest.json" manifest
           is_sealed manifest ||
@@ -395,7 +432,7 @@ final class JobScripts {
           sed -nE 's/^"indexes":"(.*)",$/\\1/p' manifest | base64 -d >indexes
           echo "$backup" | tr '{' '\\n' |
             sed -nE 's/^"name":"([^"]+)","records":([0-9]+),"indexes":([0-9]+),"udfs":([0-9]+),"files":([0-9]+).*/\\1 \\2 \\3 \\4 \\5/p' |
-            awk 'index(" " ENVIRON["NAMESPACES"] " ", " " $1 " ")' >counts
+            selected >counts
           """;
 
   /**
@@ -425,17 +462,25 @@ final class JobScripts {
       ABSCTL
           + """
           restored=
-          while read -r namespace records _ udfs files; do
+          while read -r namespace records _ udfs files compression directory; do
             written=0 expired=0 existed=0 skipped=0
-            set -- --no-generation --no-indexes --retry-max-attempts 10 ${SETS:+--set-list "$SETS"}
-            if [ "$EXISTING_RECORDS" = Overwrite ]; then set -- "$@" --replace; else set -- "$@" --unique; fi
+            set -- --no-generation --retry-max-attempts 10 ${SETS:+--set-list "$SETS"}
+                        if [ "$BACKUP_ID" = plain ]; then
+                          directory=$DIRECTORY$directory FORMAT_FLAGS="$FORMAT_FLAGS --compress $compression"
+                          run "validate namespace $namespace" absctl restore --validate -n "$namespace" -d "${directory:=/}" $FORMAT_FLAGS
+                          records=$(count records-read) udfs=$(count udf-read)
+                        else
+                          directory=$DIRECTORY$BACKUP_ID/$namespace
+                          set -- "$@" --no-indexes
+                        fi
+                        if [ "$EXISTING_RECORDS" = Overwrite ]; then set -- "$@" --replace; else set -- "$@" --unique; fi
             if [ "$udfs" -gt 0 ] && [ -s udfs ] && { [ "$EXISTING_RECORDS" = Keep ] || [ -n "$SETS" ]; }; then
               set -- "$@" --no-udfs
               [ -n "$restored" ] || warn "The cluster keeps its own UDFs; the $udfs of the backup were not restored"
             fi
             if [ "$files" -gt 0 ]; then
               run "restore namespace $namespace" absctl restore -n "$namespace" \\
-                -d "$DIRECTORY$BACKUP_ID/$namespace" -h "$NODES" $FORMAT_FLAGS $RATE_FLAGS "$@"
+                -d "$directory" -h "$NODES" $FORMAT_FLAGS $RATE_FLAGS "$@"
               written=$(count inserted-records) expired=$(count expired-records) existed=$(count existed-records)
               [ -z "$SETS" ] || skipped=$(count skipped-records)
               rejected=$(count ignored-records)

@@ -140,7 +140,8 @@ public final class EventFactory {
           annotate.annotation().equals(ObjectNames.REFILL_COMMAND)
               ? RefillEvents.of(annotate, observed)
               : resumedWithoutPod(annotate);
-      case WriteStep.PatchMetadata _, WriteStep.SendInfoCommands _ -> Optional.empty();
+      case WriteStep.PatchMetadata _, WriteStep.PatchPod _, WriteStep.SendInfoCommands _ ->
+          Optional.empty();
     };
   }
 

@@ -20,7 +20,7 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
   List<ClusterEvent> events() {
     Stream<Problem> started =
         after.problems().stream()
-            .filter(Problem::needsPerson)
+            .filter(problem -> problem.needsPerson() || problem.reason() == Reason.RESTART_IGNORED)
             .filter(problem -> isNew(problem) && !hasOtherEvent(problem));
     Stream<Problem> ended =
         before.problems().stream()

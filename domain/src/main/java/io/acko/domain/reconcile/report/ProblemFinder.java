@@ -3,6 +3,9 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.disruption.ForeignNodes;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -38,6 +41,8 @@ final class ProblemFinder {
     all.addAll(CapacityProblems.of(health.namespaces()));
     all.addAll(FeatureProblems.of(input));
     all.addAll(notes(input, health));
+    all.addAll(failedExpansions(input.observed()));
+    all.addAll(ignoredRestarts(input.observed()));
     // A change that is under way may move the replicas.
     if (next.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
       all.addAll(placement.problems());
@@ -98,6 +103,29 @@ final class ProblemFinder {
                   + String.join(", ", health.revisionPending())));
     }
     return notes;
+  }
+
+  private static List<Problem> failedExpansions(ObservedCluster observed) {
+    return ClusterPvcs.of(observed).all().stream()
+        .filter(
+            pvc -> pvc.resizeError().isPresent() && pvc.isSmallerThanIn(observed.resource().spec()))
+        .map(
+            pvc ->
+                new Problem(
+                    Reason.VOLUME_EXPANSION_FAILED, pvc.object().ref().name(), pvc.describeSize()))
+        .toList();
+  }
+
+  private static List<Problem> ignoredRestarts(ObservedCluster observed) {
+    return RackTopology.of(observed).statefulSets().stream()
+        .filter(set -> observed.pods().stream().anyMatch(set::isAskedToRestart))
+        .map(
+            set ->
+                new Problem(
+                    Reason.RESTART_IGNORED,
+                    set.name(),
+                    "kubectl rollout restart has restarted no pod of " + set.name()))
+        .toList();
   }
 
   private static Problem shortened(Problem problem) {

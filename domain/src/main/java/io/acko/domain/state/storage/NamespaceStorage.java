@@ -117,6 +117,12 @@ public record NamespaceStorage(
         .or(() -> isTruncatedBy(next) ? Optional.of("gets a smaller filesize") : Optional.empty());
   }
 
+  /** Returns the total size of the files on a volume. */
+  public BigInteger bytesOn(String volume) {
+    long count = files.stream().filter(file -> file.volume().equals(volume)).count();
+    return fileSize.orElse(BigInteger.ZERO).multiply(BigInteger.valueOf(count));
+  }
+
   /** Returns whether {@code next} makes an existing file smaller. */
   public boolean isTruncatedBy(NamespaceStorage next) {
     return !filesReadBy(next).isEmpty()
@@ -146,6 +152,7 @@ public record NamespaceStorage(
                 next.filesMissingFrom(files)
                     .findFirst()
                     .map(file -> "starts to use " + file.text()))
+        .or(() -> Optional.of("gets a larger filesize").filter(_ -> next.isTruncatedBy(this)))
         .or(
             () ->
                 hasLargerIndexBudgetThan(next)

@@ -3,9 +3,11 @@ package io.acko.domain.state.storage;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 import java.util.Optional;
 
 /**
@@ -66,5 +68,54 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   /** Returns the requested size as a Kubernetes quantity. */
   public String requested() {
     return object.body().text("spec", "resources", "requests", "storage").orElse("");
+  }
+
+  /** Returns the size of its volume as a Kubernetes quantity; the empty string if it is unknown. */
+  public String capacity() {
+    return object.body().text("status", "capacity", "storage").orElse("");
+  }
+
+  /** Returns whether it is bound to a volume that is not known to have the size in the spec. */
+  public boolean isSmallerThanIn(ClusterSpec spec) {
+    return isBound() && exceeds(spec, capacity());
+  }
+
+  /** Returns whether the volume has the size in the spec, and only its file system has not. */
+  public boolean growsAtNextMount(ClusterSpec spec) {
+    String allocated =
+        object.body().text("status", "allocatedResources", "storage").orElse(requested());
+    return condition("FileSystemResizePending").isPresent()
+        && resizeError().isEmpty()
+        && !exceeds(spec, allocated);
+  }
+
+  private boolean exceeds(ClusterSpec spec, String size) {
+    return volumeIn(spec).map(Volume::source).orElse(null)
+            instanceof VolumeSource.PvcTemplate desired
+        && Quantity.isLarger(desired.size(), size);
+  }
+
+  /** Returns why the storage driver has not expanded the volume (Kubernetes 1.32). */
+  public Optional<String> resizeError() {
+    return condition("ControllerResizeError").or(() -> condition("NodeResizeError"));
+  }
+
+  /** Describes the state of an expansion. */
+  public String describeSize() {
+    return "PVC %s has %s of %s%s"
+        .formatted(
+            object.ref().name(),
+            capacity(),
+            requested(),
+            resizeError().map(": "::concat).orElse(""));
+  }
+
+  private Optional<String> condition(String type) {
+    return object
+        .body()
+        .objects("status", "conditions")
+        .filter(one -> one.has("type", type) && one.has("status", "True"))
+        .map(one -> one.text("message").orElse(type))
+        .findFirst();
   }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  *
  * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}; empty if it is not known
  * @param revision the StatefulSet's {@code updateRevision}
- * @param adopted an ACKO pod spec hash that counts as equal to this one
+ * @param adopted the pod spec hashes that count as equal to this one
  * @param blockedNodes the node block list; empty if there is none
  */
 public record DesiredRevision(
@@ -30,7 +30,7 @@ public record DesiredRevision(
     String podSpecHash,
     String templateHash,
     Optional<String> revision,
-    Optional<AckoPodSpecHashAlias> adopted,
+    Optional<PodSpecHashAlias> adopted,
     String blockedNodes) {
 
   /** A version such as 8.1.2.0 in the tag of an image. */
@@ -52,7 +52,7 @@ public record DesiredRevision(
         annotation(set, ObjectNames.POD_SPEC_HASH).orElse(""),
         annotation(set, ObjectNames.TEMPLATE_HASH).orElse(""),
         set.text("status", "updateRevision"),
-        AckoPodSpecHashAlias.on(set),
+        PodSpecHashAlias.on(set),
         annotation(set, ObjectNames.BLOCKED_NODES).orElse(""));
   }
 
@@ -65,7 +65,7 @@ public record DesiredRevision(
         PodSpecHash.digest(spec, rack),
         "",
         Optional.empty(),
-        AckoPodSpecHashAlias.of(resource, rack, set),
+        PodSpecHashAlias.of(resource, rack, set),
         String.join(",", spec.blockedNodes()));
   }
 
@@ -157,14 +157,12 @@ public record DesiredRevision(
         && blockedNodes.equals(pod.revision().blockedNodes())
         && revision.isPresent()
         && !revision.equals(pod.revision().name())
-        && !differsOnlyByDynamicChange(pod);
+        && !hasSameTemplateHash(pod);
   }
 
-  /** The configuration hash is part of the template, so a dynamic change makes a new revision. */
-  private boolean differsOnlyByDynamicChange(ObservedPod pod) {
-    return pod.containers().dynamicConfigRunId().isPresent()
-        && !templateHash.isEmpty()
-        && templateHash.equals(pod.revision().templateHash());
+  /** A change that is applied in place makes a new revision, but keeps this hash. */
+  private boolean hasSameTemplateHash(ObservedPod pod) {
+    return !templateHash.isEmpty() && templateHash.equals(pod.revision().templateHash());
   }
 
   private boolean isOfSameInputs(String hash) {

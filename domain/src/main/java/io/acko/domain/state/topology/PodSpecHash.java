@@ -44,10 +44,7 @@ public final class PodSpecHash {
       List.of(
           new Input("rack", (_, rack) -> JsonValue.of(rack.id()), List.of()),
           new Input("image", (spec, _) -> JsonValue.of(spec.image()), List.of("image")),
-          new Input(
-              "podSpec",
-              (spec, _) -> spec.document().map("podSpec").without("podManagementPolicy"),
-              List.of("podSpec")),
+          new Input("podSpec", (spec, _) -> podSpec(spec).without("metadata"), List.of("podSpec")),
           new Input(
               "placement",
               (_, rack) -> JsonObject.ofTexts(rack.placement()),
@@ -86,7 +83,7 @@ public final class PodSpecHash {
   /** Children of the fields above that restart no pod: they are applied in place or immutable. */
   private static final List<String> EXCEPTIONS =
       Stream.concat(
-              Stream.of("podSpec.podManagementPolicy"),
+              Stream.of("podSpec.podManagementPolicy", "podSpec.metadata"),
               Stream.of("source.persistentVolume", "initMethod", "wipeMethod", "cascadeDelete")
                   .flatMap(field -> inEachStorage("volumes." + field).stream()))
           .toList();
@@ -95,9 +92,22 @@ public final class PodSpecHash {
 
   /** The pod spec hash of a rack. */
   public static String digest(ClusterSpec spec, Rack rack) {
+    return JsonDigest.of(inputs(spec, rack).build());
+  }
+
+  /** The hash of the operator versions that restarted pods for a label or an annotation. */
+  static String digestWithMetadata(ClusterSpec spec, Rack rack) {
+    return JsonDigest.of(inputs(spec, rack).putUnlessEmpty("podSpec", podSpec(spec)).build());
+  }
+
+  private static JsonObjectBuilder inputs(ClusterSpec spec, Rack rack) {
     JsonObjectBuilder inputs = JsonObject.build();
     INPUTS.forEach(input -> inputs.putUnlessEmpty(input.key(), input.value().apply(spec, rack)));
-    return JsonDigest.of(inputs.build());
+    return inputs;
+  }
+
+  private static JsonObject podSpec(ClusterSpec spec) {
+    return spec.document().map("podSpec").without("podManagementPolicy");
   }
 
   /**

@@ -3,7 +3,9 @@ package io.acko.domain.state.topology;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.json.Timestamps;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
@@ -122,5 +124,14 @@ public record RackStatefulSet(
 
   private static Optional<Integer> number(ObservedObject object, String... path) {
     return object.body().at(path).flatMap(JsonValue::asInteger);
+  }
+
+  /** Returns whether {@code kubectl rollout restart} was run since this pod of it was created. */
+  public boolean isAskedToRestart(ObservedPod pod) {
+    return DesiredRevision.annotation(object.body(), "kubectl.kubernetes.io/restartedAt")
+            .flatMap(Timestamps::parse)
+            .flatMap(time -> pod.creationTime().filter(time::isAfter))
+            .isPresent()
+        && pod.rack() == id;
   }
 }

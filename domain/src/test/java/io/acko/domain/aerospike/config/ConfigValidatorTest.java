@@ -6,11 +6,9 @@ import io.acko.domain.Doc;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,27 +79,5 @@ class ConfigValidatorTest {
   void attributesMissingSettingToCluster() {
     assertThat(paths(TestConfig.BASE.without("namespaces"), "{id: 1}"))
         .containsExactly("spec.aerospikeConfig.namespaces");
-  }
-
-  @Test
-  void skipsRacksAboveTheLimit() {
-    ConfigValidator rules = ConfigValidator.of(faulty(5000), NAMES);
-    assertThat(rules.results()).hasSize(ConfigValidator.MAX_RACKS);
-    assertThat(ValidationFinding.errors(rules.findings())).hasSize(ConfigValidator.MAX_RACKS);
-  }
-
-  private static ClusterSpec faulty(int racks) {
-    List<JsonValue> all = new ArrayList<>();
-    for (int id = 1; id <= racks; id++) {
-      all.add(Doc.of("{id: %d, aerospikeConfig: {service: {foo: %d}}}".formatted(id, id)));
-    }
-    JsonObject config = JsonObject.build().put("racks", JsonArray.of(all)).build();
-    return ClusterSpec.read(
-        JsonObject.build()
-            .put("size", 4)
-            .put("image", "aerospike:ce-8.1.1.1")
-            .put("aerospikeConfig", TestConfig.BASE)
-            .put("rackConfig", config)
-            .build());
   }
 }

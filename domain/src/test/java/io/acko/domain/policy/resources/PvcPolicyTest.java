@@ -6,6 +6,7 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
@@ -279,5 +280,24 @@ class PvcPolicyTest {
     return new PvcPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply act
         ? act.steps()
         : List.of();
+  }
+
+  @Test
+  void lowersOnlyARequestThatTheDriverHasRefused() {
+    JsonObject refused =
+        Doc.of(
+            "{spec: {resources: {requests: {storage: 9Gi}}}, status: {capacity: {storage: 1Gi}, conditions: [{type: ControllerResizeError, status: 'True', message: quota}]}}");
+    TestCluster cluster = world("2Gi", true);
+    ObservedObject pvc = claim(cluster, LAST);
+    cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(refused.without("status"))));
+    assertThat(steps(cluster)).isEmpty();
+
+    cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(refused)));
+    assertThat(
+            ((WriteStep.Apply) steps(cluster).getFirst())
+                .manifest()
+                .body()
+                .text("spec", "resources", "requests", "storage"))
+        .contains("2Gi");
   }
 }

@@ -283,4 +283,31 @@ class PodRevisionComparisonTest {
   private static ObservedPod ackoPod(String name, ClusterSpec spec, String config) {
     return TestPod.named(name).revision("demo-0-5d9f7", spec.image(), config, PEERS).build();
   }
+
+  @Test
+  void hashThatIncludedTheLabelsStaysValidWithItsAlias() {
+    ClusterSpec spec =
+        ClusterSpec.read(document().overlaidBy(Doc.of("{podSpec: {metadata: {labels: {a: b}}}}")));
+    String former = PodSpecHash.digestWithMetadata(spec, Rack.IMPLICIT);
+    ClusterResource resource = Clusters.resource(spec);
+    JsonObject body =
+        Doc.of(
+            "{metadata: {annotations: {acko.io/adopted-podspec-hash: '%s=%s'}}, spec: {template: {metadata: {annotations: {acko.io/podspec-hash: '%2$s'}}}}}"
+                .formatted(PEERS, former));
+    ObservedObject set =
+        new ObservedObject(
+            resource.names().statefulSet(0),
+            new Uid("s"),
+            new ResourceVersion("1"),
+            Optional.empty(),
+            false,
+            body);
+
+    DesiredRevision desired = DesiredRevision.of(resource, Rack.IMPLICIT, set);
+
+    assertThat(desired.podSpecHash()).isNotEqualTo(former);
+    assertThat(List.of(PEERS, former, "other"))
+        .filteredOn(hash -> desired.hasPodSpecOf(TestPod.named("p").podSpecHash(hash).build()))
+        .containsExactly(PEERS, former);
+  }
 }

@@ -24,6 +24,7 @@ public record Commands(List<Callable<Integer>> all) {
     all.add(new StatusCommand(env));
     all.add(new ExplainCommand(env));
     all.add(new ValidateCommand(env));
+    all.add(new ImportCommand(env));
     all.add(new PlanCommand(env));
     all.add(new RenderCommand(env));
     all.add(new RestartCommand(env));

@@ -68,6 +68,7 @@ public final class PodMapper {
         text(meta.getAnnotations(), ObjectNames.POD_SPEC_HASH),
         text(meta.getAnnotations(), ObjectNames.TEMPLATE_HASH),
         text(meta.getAnnotations(), ObjectNames.BLOCKED_NODES),
+        text(meta.getAnnotations(), ObjectNames.CUSTOM_METADATA),
         server(pod).map(Container::getVolumeMounts).orElse(List.of()).stream()
             .map(PodMapper::mount)
             .toList());

@@ -66,7 +66,14 @@ class PodMapperTest {
                 false,
                 false,
                 new ObservedPod.Revision(
-                    Optional.of("db-2-abc"), "aerospike:ce-8.1.2.0", "c1", "p1", "", "", List.of()),
+                    Optional.of("db-2-abc"),
+                    "aerospike:ce-8.1.2.0",
+                    "c1",
+                    "p1",
+                    "",
+                    "",
+                    "",
+                    List.of()),
                 new ObservedPod.Network(
                     Optional.empty(),
                     Optional.of("10.0.0.7"),

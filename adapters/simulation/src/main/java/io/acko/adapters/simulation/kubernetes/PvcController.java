@@ -6,23 +6,13 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Binds and resizes PVCs after a delay, and protects PVCs in use from deletion. */
 final class PvcController implements StoreChange.Listener {
   static final String PROTECTION = "kubernetes.io/pvc-protection";
 
-  private static final ObjectStatus BOUND =
-      new ObjectStatus.Fields(JsonObject.build().put("phase", "Bound").build());
-  private static final ObjectStatus RESIZING =
-      new ObjectStatus.Fields(
-          JsonObject.build()
-              .put("phase", "Bound")
-              .put(
-                  "conditions",
-                  JsonArray.of(
-                      JsonObject.build().put("type", "Resizing").put("status", "True").build()))
-              .build());
   private static final Duration SHORTEST_BINDING = Duration.ofMillis(200);
   private static final Duration LONGEST_BINDING = Duration.ofSeconds(3);
 
@@ -38,7 +28,14 @@ final class PvcController implements StoreChange.Listener {
   }
 
   static boolean isBound(StoredObject claim) {
-    return claim.status().equals(BOUND) || claim.status().equals(RESIZING);
+    return claim.status() instanceof ObjectStatus.Fields(var fields)
+        && fields.has("phase", "Bound");
+  }
+
+  /** Returns the status of a PVC whose volume has the requested size. */
+  private static JsonObject bound(StoredObject claim) {
+    return JsonObject.of("phase", "Bound")
+        .with("capacity", claim.spec().map("resources").map("requests"));
   }
 
   void delayBy(Duration time) {
@@ -53,7 +50,11 @@ final class PvcController implements StoreChange.Listener {
       }
       provide(change.after());
     } else if (change.isOf(Kinds.PVC) && requestsMoreStorage(change)) {
-      engine.after(Duration.ZERO, () -> report(change.after(), RESIZING));
+      JsonArray resizing =
+          JsonArray.of(JsonObject.ofTexts(Map.of("type", "Resizing", "status", "True")));
+      engine.after(
+          Duration.ZERO,
+          () -> report(change.after(), bound(change.before()).with("conditions", resizing)));
       provide(change.after());
     } else if (change.isOf(Kinds.PVC) || isPodGone(change)) {
       engine.after(Duration.ofMillis(10), this::releaseUnused);
@@ -67,7 +68,8 @@ final class PvcController implements StoreChange.Listener {
 
   private void provide(StoredObject claim) {
     engine.after(
-        random.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay), () -> report(claim, BOUND));
+        random.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay),
+        () -> report(claim, bound(claim)));
   }
 
   private void recordTimeout(StoredObject claim) {
@@ -82,9 +84,10 @@ final class PvcController implements StoreChange.Listener {
     store.create(StoreWriter.CLAIM_CONTROLLER, key, event);
   }
 
-  private void report(StoredObject claim, ObjectStatus status) {
+  private void report(StoredObject claim, JsonObject status) {
     WriteCondition same = new WriteCondition(Optional.of(claim.uid()), Optional.empty());
-    store.updateStatus(StoreWriter.CLAIM_CONTROLLER, claim.key(), same, status);
+    store.updateStatus(
+        StoreWriter.CLAIM_CONTROLLER, claim.key(), same, new ObjectStatus.Fields(status));
   }
 
   private static boolean isPodGone(StoreChange change) {

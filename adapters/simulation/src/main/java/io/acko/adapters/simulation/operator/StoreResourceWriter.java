@@ -13,6 +13,7 @@ import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
@@ -60,6 +61,11 @@ final class StoreResourceWriter implements ResourceWriter {
           ifNotFound(WriteResponseMapper.of(mark(key, mark)), superseded(key));
       case WriteStep.Annotate annotate ->
           ifNotFound(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
+      case WriteStep.PatchPod(var _, var metadata, var seen) ->
+          ifNotFound(
+              WriteResponseMapper.of(
+                  edit(key, seen, pod -> merged(pod, JsonObject.of("metadata", metadata)))),
+              superseded(key));
       case WriteStep.SetReadinessGate setGate ->
           ifNotFound(WriteResponseMapper.of(setGate(key, setGate)), superseded(key));
       case WriteStep.RestartPod(
@@ -169,6 +175,20 @@ final class StoreResourceWriter implements ResourceWriter {
           return api.store()
               .updateStatus(StoreWriter.OPERATOR, key, same, state.gated(setGate.satisfied()));
         });
+  }
+
+  private static JsonObject merged(JsonObject target, JsonObject patch) {
+    JsonObject result = target;
+    for (var entry : patch.entries().entrySet()) {
+      String name = entry.getKey();
+      result =
+          switch (entry.getValue()) {
+            case JsonNull _ -> result.without(name);
+            case JsonObject nested -> result.with(name, merged(target.map(name), nested));
+            case JsonValue value -> result.with(name, value);
+          };
+    }
+    return result;
   }
 
   private static JsonObject marked(JsonObject pod, WriteStep.RecordConfigHash mark) {

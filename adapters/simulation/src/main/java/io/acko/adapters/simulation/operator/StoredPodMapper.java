@@ -51,6 +51,7 @@ final class StoredPodMapper {
             pod.annotation(ObjectNames.POD_SPEC_HASH).orElse(""),
             pod.annotation(ObjectNames.TEMPLATE_HASH).orElse(""),
             pod.annotation(ObjectNames.BLOCKED_NODES).orElse(""),
+            pod.annotation(ObjectNames.CUSTOM_METADATA).orElse(""),
             server.list("volumeMounts").maps().stream().map(StoredPodMapper::mount).toList()),
         new ObservedPod.Network(
             nonEmpty(state.node()),

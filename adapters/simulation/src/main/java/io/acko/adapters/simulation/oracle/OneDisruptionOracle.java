@@ -17,9 +17,9 @@ import java.util.TreeSet;
 /**
  * Checks that the operator disrupts a ready pod only after the previous one is ready again or
  * permanently removed. Hibernation is exempt. A batch has the requested size, up to the replication
- * factor minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a
- * repair. A pod without a PVC that has not started counts as removed once the spec no longer has
- * it, because its StatefulSet must remove the later pods first (ADR 0076).
+ * factor minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a drain
+ * or a repair. A pod without a PVC that has not started counts as removed once the spec no longer
+ * has it, because its StatefulSet must remove the later pods first (ADR 0076).
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
@@ -79,8 +79,7 @@ public final class OneDisruptionOracle implements Oracle {
     if (taken && !isScaledDown) {
       repaired.remove(name);
       take(name, pod.uid().text());
-    } else if (change.by() == StoreWriter.OPERATOR
-        && !change.before().terminating()
+    } else if (!change.before().terminating()
         && (pod.terminating() || change.kind() == StoreChange.Kind.DELETED)) {
       repaired.add(name);
     }

@@ -9,7 +9,9 @@ import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,9 +104,20 @@ public final class ReconcileObservations implements OperatorListener {
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
         || resource.retryToken().isPresent()
+        || hasRecovered(resource)
         || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
                 || now.plus(longestWait(resource)).isBefore(open.nextTrial())));
+  }
+
+  /** Whether the server that opened the breaker is running after all. */
+  private boolean hasRecovered(ClusterResource resource) {
+    return resource
+        .status()
+        .problem(Category.BREAKER_OPEN)
+        .flatMap(problem -> view(resource.key()).flatMap(one -> one.pod(problem.subject())))
+        .filter(ObservedPod::isServerStarted)
+        .isPresent();
   }
 
   /** A reset that an upgrade has scheduled is at most a minute away. */

@@ -57,7 +57,7 @@ final class ActionRunner {
     switch (action) {
       case GROW,
           SHRINK,
-          CHANGE_LABELS,
+          CHANGE_POD_SPEC,
           CHANGE_CONFIG,
           CHANGE_IMAGE,
           BREAK_SPEC,
@@ -91,7 +91,7 @@ final class ActionRunner {
       case SHRINK ->
           specBuilder.size(
               specBuilder.size() > MIN_PODS ? specBuilder.size() - 1 : specBuilder.size());
-      case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
+      case CHANGE_POD_SPEC -> specBuilder.pullSecret("t" + turns);
       case CHANGE_CONFIG -> specBuilder.protoFdMax(15_000 + turns);
       case CHANGE_IMAGE -> specBuilder.image("aerospike:ce-8.1.2." + turns);
       case BREAK_SPEC -> specBuilder.enterprise(true);

@@ -38,7 +38,7 @@ final class DeletesWorkload {
   private int turns;
 
   private enum Change {
-    CHANGE_LABELS,
+    CHANGE_POD_SPEC,
     REFILL_OPERATION,
     REFILL_ONE_POD,
     GROW,
@@ -88,7 +88,7 @@ final class DeletesWorkload {
     if (onePod) {
       return Change.REFILL_ONE_POD;
     }
-    return keep ? Change.REFILL_OPERATION : Change.CHANGE_LABELS;
+    return keep ? Change.REFILL_OPERATION : Change.CHANGE_POD_SPEC;
   }
 
   private boolean isRestarting() {
@@ -157,7 +157,7 @@ final class DeletesWorkload {
     SpecBuilder spec = env.user().spec();
     turns++;
     switch (change) {
-      case CHANGE_LABELS -> spec.label("restart", "r" + turns);
+      case CHANGE_POD_SPEC -> spec.pullSecret("r" + turns);
       case REFILL_OPERATION -> spec.refillOperation("refill-" + turns);
       case REFILL_ONE_POD -> spec.refillOperation("refill-" + turns, anyPod());
       case GROW -> spec.size(Math.min(ClusterSpec.MAX_SIZE, spec.size() + 1));

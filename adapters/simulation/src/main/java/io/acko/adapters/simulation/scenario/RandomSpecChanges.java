@@ -40,7 +40,7 @@ final class RandomSpecChanges {
     MORE_RACKS,
     FEWER_RACKS,
     TOGGLE_RACKS,
-    CHANGE_LABELS,
+    CHANGE_POD_SPEC,
     CHANGE_CONFIG,
     CHANGE_REPLICATION_FACTOR,
     CHANGE_IMAGE,
@@ -90,7 +90,7 @@ final class RandomSpecChanges {
       case MORE_RACKS -> specBuilder.racks(Math.min(MAX_RACKS, specBuilder.racks() + 1));
       case FEWER_RACKS -> specBuilder.racks(Math.max(0, specBuilder.racks() - 1));
       case TOGGLE_RACKS -> specBuilder.racks(specBuilder.racks() == 0 ? 2 : 0);
-      case CHANGE_LABELS -> specBuilder.label("team", "t" + turns);
+      case CHANGE_POD_SPEC -> specBuilder.pullSecret("t" + turns).label("team", "t" + turns);
       case CHANGE_CONFIG ->
           specBuilder
               .protoFdMax(15_000 + turns)
@@ -118,7 +118,7 @@ final class RandomSpecChanges {
       case TOGGLE_SECOND_NAMESPACE ->
           specBuilder.namespaces(specBuilder.namespaces().equals(TWO) ? ONE : TWO);
       case ROLL_IN_BATCHES ->
-          specBuilder.replicationFactor(3).batches(true).label("team", "t" + turns);
+          specBuilder.replicationFactor(3).batches(true).pullSecret("t" + turns);
     }
     env.user().applySpec();
   }

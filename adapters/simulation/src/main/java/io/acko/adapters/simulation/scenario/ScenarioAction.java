@@ -4,7 +4,7 @@ package io.acko.adapters.simulation.scenario;
 enum ScenarioAction {
   GROW,
   SHRINK,
-  CHANGE_LABELS,
+  CHANGE_POD_SPEC,
   CHANGE_CONFIG,
   CHANGE_IMAGE,
   BREAK_SPEC,

@@ -16,6 +16,7 @@ public final class SpecBuilder {
   private int size = 3;
   private JsonObject storageEngine = JsonObject.EMPTY;
   private int racks;
+  private int storageFactor = 1;
   private int replicationFactor = 2;
   private boolean batches;
   private boolean zones;
@@ -46,6 +47,7 @@ public final class SpecBuilder {
   private boolean dynamicConfig;
   private String podManagement = "Parallel";
   private final Map<String, String> labels = new TreeMap<>();
+  private JsonArray pullSecrets = JsonArray.EMPTY;
   private JsonObject breaker = JsonObject.EMPTY;
   private JsonObject access = JsonObject.EMPTY;
   private JsonArray operations = JsonArray.EMPTY;
@@ -226,6 +228,18 @@ public final class SpecBuilder {
     return !storageEngine.isEmpty();
   }
 
+  /** Multiplies the sizes of the PVCs and of the files on them. */
+  public SpecBuilder storageFactor(int factor) {
+    storageFactor = factor;
+    return this;
+  }
+
+  /** Removes the pod labels. */
+  public SpecBuilder withoutLabels() {
+    labels.clear();
+    return this;
+  }
+
   boolean hasPvcs() {
     return pvcs;
   }
@@ -260,6 +274,12 @@ public final class SpecBuilder {
   /** Limits how long a pod needs to terminate. The kubelet chooses a random time up to it. */
   SpecBuilder gracePeriodSeconds(int seconds) {
     gracePeriod = JsonObject.build().put("terminationGracePeriodSeconds", seconds).build();
+    return this;
+  }
+
+  /** Sets a field that has no effect in the simulation except that it restarts the pods. */
+  public SpecBuilder pullSecret(String name) {
+    pullSecrets = JsonArray.of(JsonObject.of("name", name));
     return this;
   }
 
@@ -333,6 +353,7 @@ public final class SpecBuilder {
                     ? JsonArray.EMPTY
                     : JsonArray.of(
                         JsonObject.build().put("name", "extra").put("image", sidecar).build()))
+            .putUnlessEmpty("imagePullSecrets", pullSecrets)
             .putUnlessEmpty(
                 "metadata",
                 labels.isEmpty()
@@ -458,7 +479,7 @@ public final class SpecBuilder {
         ? JsonObject.build()
             .put("type", "device")
             .put("file", "/opt/aerospike/data/" + name + ".dat")
-            .put("filesize", 4_294_967_296L)
+            .put("filesize", storageFactor * 4_294_967_296L)
             .build()
         : JsonObject.build().put("type", "memory").put("data-size", 1_073_741_824L).build();
   }
@@ -466,7 +487,7 @@ public final class SpecBuilder {
   private JsonObject storage() {
     JsonObject claim =
         JsonObject.build()
-            .put("size", "10Gi")
+            .put("size", 10 * storageFactor + "Gi")
             .put("volumeMode", "Filesystem")
             .putText("storageClass", Optional.of("local").filter(_ -> localPvcs))
             .build();

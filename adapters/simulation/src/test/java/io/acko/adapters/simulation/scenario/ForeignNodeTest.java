@@ -87,7 +87,7 @@ class ForeignNodeTest {
 
   private void changeWaits(String reason, String expectedText) {
     SortedSet<String> before = pods();
-    env.user().spec().label("another", "label");
+    env.user().spec().pullSecret("label");
     env.user().applySpec();
     env.engine().run(Duration.ofMinutes(40));
     assertThat(pods()).isEqualTo(before);

@@ -41,7 +41,7 @@ class HistoryScenarioTest {
     spec.pvcs(true);
     create();
 
-    spec.label("restart", "now");
+    spec.pullSecret("now");
     converge();
 
     assertThat(violations()).isEmpty();
@@ -52,7 +52,7 @@ class HistoryScenarioTest {
     spec.pvcs(true).conflictsByGeneration();
     create();
 
-    spec.label("restart", "now");
+    spec.pullSecret("now");
     converge();
 
     assertThat(violations()).contains("HistoryOracle");
@@ -164,7 +164,7 @@ class HistoryScenarioTest {
     spec.size(2).pvcs(true).refill(true);
     create();
 
-    spec.label("restart", "now");
+    spec.pullSecret("now");
     converge();
 
     assertThat(violations()).isEmpty();

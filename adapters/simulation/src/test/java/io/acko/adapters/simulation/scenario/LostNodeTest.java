@@ -80,7 +80,7 @@ class LostNodeTest {
     assertThat(run.env.kubernetes().store().list(Kinds.PVC)).anyMatch(StoredObject::terminating);
     run.requireHealthy();
 
-    run.env.user().spec().label("round", "b");
+    run.env.user().spec().pullSecret("b");
     run.env.user().applySpec();
     run.env.engine().run(Duration.ofMinutes(1));
     run.awaitCompleted();

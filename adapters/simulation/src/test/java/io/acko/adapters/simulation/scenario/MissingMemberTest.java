@@ -138,7 +138,7 @@ class MissingMemberTest {
 
     for (UnaryOperator<SpecBuilder> edit :
         List.<UnaryOperator<SpecBuilder>>of(
-            spec -> spec.label("round", "b"),
+            spec -> spec.pullSecret("b"),
             spec -> spec.size(5),
             spec -> spec.size(2),
             spec -> spec.racks(2),

@@ -67,7 +67,7 @@ class MutatingAdmissionTest {
     user.spec().image(NEW_IMAGE);
     assertCompletesWithNewPods(2);
     assertThat(status().restarts()).extracting(PodRestart::cause).containsOnly("image");
-    user.spec().label("team", "a");
+    user.spec().pullSecret("a");
     assertCompletesWithNewPods(2);
     assertThat(status().restarts().getFirst().cause()).contains("podSpec");
     user.spec().size(3);

@@ -51,7 +51,7 @@ class StorageOraclesTest {
               if (pod.pod().refillReport().filter(ObservedRefill.EMPTIED::equals).isEmpty()) {
                 return env.aerospike().passesReadinessProbe(pod);
               }
-              env.user().spec().label("second", "change");
+              env.user().spec().pullSecret("change");
               env.user().applySpec();
               long latestStart = env.engine().now().minusSeconds(40).toEpochMilli();
               return env.aerospike()

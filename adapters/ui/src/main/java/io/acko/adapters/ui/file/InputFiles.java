@@ -111,7 +111,8 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
         : Optional.empty();
   }
 
-  private static String text(String name, InputStream input) {
+  /** Reads a file, or standard input for {@code -}. */
+  public static String text(String name, InputStream input) {
     try {
       if (name.equals(INPUT)) {
         return new String(input.readAllBytes(), StandardCharsets.UTF_8);

@@ -6,29 +6,31 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Declares an ACKO pod spec hash equal to this operator's hash.
+ * Declares the pod spec hashes of ACKO or an earlier version equal to this operator's hash.
  *
  * <p>ACKO hashes different input, so every pod would be outdated after a takeover. The hash found
  * at takeover is stored on the StatefulSet, unless the spec has changed since ACKO last applied it.
  *
- * @param foreign the hash on the existing pods
+ * @param foreign the hashes on the existing pods, separated by commas
  * @param own the equivalent hash of this operator
  */
-public record AckoPodSpecHashAlias(String foreign, String own) {
+public record PodSpecHashAlias(String foreign, String own) {
   /** The StatefulSet annotation that stores the alias. */
   public static final String ANNOTATION = "acko.io/adopted-podspec-hash";
 
   private static final String EQUALS = "=";
 
   /** Reads the alias of a StatefulSet. */
-  static Optional<AckoPodSpecHashAlias> on(JsonObject set) {
+  static Optional<PodSpecHashAlias> on(JsonObject set) {
     return set.text("metadata", "annotations", ANNOTATION)
         .map(text -> text.split(EQUALS, -1))
         .filter(parts -> parts.length == 2)
-        .map(parts -> new AckoPodSpecHashAlias(parts[0], parts[1]));
+        .map(parts -> new PodSpecHashAlias(parts[0], parts[1]));
   }
 
   /** Returns the desired annotations of a rack's StatefulSet, given the existing one. */
@@ -40,12 +42,30 @@ public record AckoPodSpecHashAlias(String foreign, String own) {
   }
 
   /** Returns the alias that a StatefulSet has, or that it gets when it is taken over. */
-  static Optional<AckoPodSpecHashAlias> of(
-      ClusterResource resource, Rack rack, ObservedObject set) {
-    return on(set.body()).or(() -> takenOver(resource, rack, set));
+  static Optional<PodSpecHashAlias> of(ClusterResource resource, Rack rack, ObservedObject set) {
+    return upgraded(resource, rack, set.body())
+        .or(() -> on(set.body()))
+        .or(() -> takenOver(resource, rack, set));
   }
 
-  private static Optional<AckoPodSpecHashAlias> takenOver(
+  /** Replaces a hash that still includes the pod metadata, and keeps what was equal to it. */
+  private static Optional<PodSpecHashAlias> upgraded(
+      ClusterResource resource, Rack rack, JsonObject set) {
+    String found = DesiredRevision.annotation(set, ObjectNames.POD_SPEC_HASH).orElse("");
+    String older =
+        on(set).filter(one -> one.own.equals(found)).map(one -> "," + one.foreign).orElse("");
+    return resource
+        .desiredAndAppliedSpecs()
+        .filter(spec -> spec.document().map("podSpec").has("metadata"))
+        .flatMap(
+            spec ->
+                Stream.of(spec.rack(rack.id()).orElse(rack))
+                    .filter(one -> PodSpecHash.digestWithMetadata(spec, one).equals(found))
+                    .map(one -> new PodSpecHashAlias(found + older, PodSpecHash.digest(spec, one))))
+        .findFirst();
+  }
+
+  private static Optional<PodSpecHashAlias> takenOver(
       ClusterResource resource, Rack rack, ObservedObject set) {
     if (set.body().at("metadata", "annotations", Manifest.DIGEST).isPresent()) {
       return Optional.empty(); // This operator already manages it.
@@ -60,7 +80,7 @@ public record AckoPodSpecHashAlias(String foreign, String own) {
     return !isSpecUnchanged
         ? Optional.empty()
         : DesiredRevision.annotation(set.body(), ObjectNames.POD_SPEC_HASH)
-            .map(foreign -> new AckoPodSpecHashAlias(foreign, own));
+            .map(foreign -> new PodSpecHashAlias(foreign, own));
   }
 
   private String text() {
@@ -69,6 +89,6 @@ public record AckoPodSpecHashAlias(String foreign, String own) {
 
   /** Returns whether the alias maps the pod's hash to the desired one. */
   boolean makesEqual(String pods, String desired) {
-    return foreign.equals(pods) && own.equals(desired);
+    return own.equals(desired) && List.of(foreign.split(",", -1)).contains(pods);
   }
 }

@@ -1,0 +1,112 @@
+package io.acko.adapters.cli.importer;
+
+import io.acko.adapters.crd.yaml.LineIndex;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.OfflineValidator;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The result of importing an {@code aerospike.conf}.
+ *
+ * @param cluster the AerospikeCluster; it passes validation unless a note is an error
+ * @param notes in the order of their lines
+ */
+public record ConfImport(JsonObject cluster, List<Note> notes) {
+  private static final String CONFIG = "spec.aerospikeConfig";
+
+  /** A decision, warning or error. Its line is 0 if it concerns the whole cluster. */
+  public record Note(int line, String text, boolean isError) {}
+
+  /**
+   * What the file does not say.
+   *
+   * @param deviceSize a Kubernetes quantity; required if the file names a device
+   */
+  public record Options(String name, int size, String image, Optional<String> deviceSize) {}
+
+  /** Imports a file. The result is unknown if the file has a syntax error. */
+  public static Reading<ConfImport> of(String text, Options options) {
+    return ConfParser.parse(text).map(file -> of(ConfEntry.root(file, text), options));
+  }
+
+  private static ConfImport of(ConfEntry root, Options options) {
+    ConfTranslator translator = new ConfTranslator(root);
+    List<Note> notes = new ArrayList<>(translator.notes());
+    if (options.deviceSize().isEmpty() && !translator.devices().isEmpty()) {
+      notes.add(
+          new Note(
+              translator.devices().getFirst().line(),
+              "the file does not say how large a device is; add an option such as --device-size 100Gi",
+              true));
+    }
+    JsonObjectBuilder storage =
+        JsonObject.build()
+            .putUnlessEmpty("volumes", translator.volumes(options.deviceSize().orElse("1Gi")));
+    NavigableMap<String, Integer> lines = new TreeMap<>();
+    JsonObject spec =
+        JsonObject.build()
+            .put("size", options.size())
+            .put("image", options.image())
+            .put("aerospikeConfig", toJson(root, CONFIG, lines))
+            .putUnlessEmpty("storage", storage.build())
+            .build();
+    JsonObject cluster =
+        JsonObject.ofTexts(Map.of("apiVersion", "acko.io/v1alpha1", "kind", "AerospikeCluster"))
+            .with("metadata", JsonObject.of("name", options.name()))
+            .with("spec", spec);
+
+    ParsedResource printed = new ParsedResource("", cluster, new LineIndex(Map.of()));
+    new OfflineValidator(List.of())
+        .validate(printed, ValidatedResourceKind.CLUSTER, Optional.empty())
+        .problems()
+        .forEach(one -> notes.add(new Note(lineOf(one.path(), lines), one.text(), one.isError())));
+    notes.sort(Comparator.comparingInt(Note::line));
+    return new ConfImport(cluster, notes);
+  }
+
+  /** A missing setting has the line of its section. */
+  private static int lineOf(String path, NavigableMap<String, Integer> lines) {
+    return lines.descendingKeySet().stream()
+        .filter(path::startsWith)
+        .findFirst()
+        .map(lines::get)
+        .orElse(0);
+  }
+
+  /** Converts a section, and records the line of each path in it. */
+  private static JsonObject toJson(ConfEntry section, String path, Map<String, Integer> lines) {
+    JsonObject json = JsonObject.EMPTY;
+    for (ConfEntry entry : section.children()) {
+      boolean named = entry.isSection() && List.of("namespace", "set").contains(entry.name());
+      boolean listed = named || List.of("file", "device").contains(entry.name());
+      String key = named ? entry.name() + "s" : entry.name();
+      List<JsonValue> items = new ArrayList<>(json.list(key).items());
+      String inner = path + "." + key + (listed ? "[" + items.size() + "]" : "");
+      lines.put(inner, entry.line());
+      items.add(entry.isSection() ? toJson(entry, inner, lines) : scalar(entry.value()));
+      json = json.overlaidBy(JsonObject.of(key, listed ? JsonArray.of(items) : items.getLast()));
+    }
+    String label = section.name().equals("storage-engine") ? "type" : "name";
+    return section.value().isEmpty() ? json : json.with(label, JsonValue.of(section.value()));
+  }
+
+  private static JsonValue scalar(String text) {
+    return text.matches("true|false|0|[1-9]\\d{0,14}")
+        ? JsonParser.parse(text).orElseThrow()
+        : JsonValue.of(text);
+  }
+}

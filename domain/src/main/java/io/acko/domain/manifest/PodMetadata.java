@@ -1,0 +1,70 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.CustomMetadata;
+import io.acko.domain.spec.ObjectNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Changes the user's labels and annotations on a running pod (ADR 0094). */
+public final class PodMetadata {
+  private static final List<String> SECTIONS = List.of("labels", "annotations");
+
+  /** These describe the pod itself, so they must not be copied from a newer template. */
+  private static final Pattern RESERVED =
+      Pattern.compile("controller-revision-hash|(acko|(apps|statefulset)\\.kubernetes)\\.io/.*");
+
+  private PodMetadata() {}
+
+  /** Returns the value of {@link ObjectNames#CUSTOM_METADATA}; empty without such metadata. */
+  static Optional<String> index(CustomMetadata user) {
+    JsonObject all =
+        JsonObject.of("labels", JsonObject.ofTexts(user.labels()))
+            .with("annotations", user.annotations());
+    String keys =
+        SECTIONS.stream()
+            .flatMap(
+                section ->
+                    all.map(section).texts().keySet().stream()
+                        .map(key -> " " + section + ":" + key))
+            .collect(Collectors.joining());
+    return keys.isEmpty() ? Optional.empty() : Optional.of(JsonDigest.of(all) + keys);
+  }
+
+  /**
+   * Returns the merge patch that gives a pod the custom metadata of its StatefulSet's template;
+   * empty if it has that. It touches no key that the spec never had.
+   */
+  public static Optional<JsonObject> patch(ObservedPod pod, ObservedObject statefulSet) {
+    JsonObject template = statefulSet.body().map("spec").map("template").map("metadata");
+    String desired = template.text("annotations", ObjectNames.CUSTOM_METADATA).orElse("");
+    String current = pod.revision().customMetadata();
+    if (current.equals(desired)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Stream.of((current + " " + desired).split(" ", -1))
+            .map(entry -> entry.split(":", 2))
+            .filter(
+                key ->
+                    key.length == 2
+                        && SECTIONS.contains(key[0])
+                        && !RESERVED.matcher(key[1]).matches())
+            .map(key -> copy(template, key[0], key[1]))
+            .reduce(
+                copy(template, "annotations", ObjectNames.CUSTOM_METADATA),
+                JsonObject::overlaidBy));
+  }
+
+  private static JsonObject copy(JsonObject template, String section, String key) {
+    return JsonObject.of(
+        section, JsonObject.of(key, template.at(section, key).orElse(JsonNull.NULL)));
+  }
+}
