@@ -3,6 +3,7 @@ package io.acko.bootstrap.config;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.domain.admission.rules.KubernetesNameFormat;
+import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -14,13 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Parses setting values. Throws {@link UsageException} for an invalid one. */
 record SettingReader(Map<Setting, String> given) {
-  private static final Pattern DURATION =
-      Pattern.compile("(?:(\\d{1,5})h)?(?:(\\d{1,6})m)?(?:(\\d{1,7})s)?(?:(\\d{1,9})ms)?");
 
   Optional<String> text(Setting setting) {
     String value = given.getOrDefault(setting, setting.defaultValue()).strip();
@@ -76,18 +73,8 @@ record SettingReader(Map<Setting, String> given) {
 
   Duration duration(Setting setting) {
     String value = required(setting);
-    Matcher form = DURATION.matcher(value);
-    if (form.matches()) {
-      Duration sum =
-          Duration.ofHours(part(form, 1))
-              .plusMinutes(part(form, 2))
-              .plusSeconds(part(form, 3))
-              .plusMillis(part(form, 4));
-      if (sum.isPositive()) {
-        return sum;
-      }
-    }
-    throw invalid(setting, value, "a duration such as 500ms, 10s or 1h30m");
+    return CircuitBreakerOverrides.duration(value)
+        .orElseThrow(() -> invalid(setting, value, "a duration such as 500ms, 10s or 1h30m"));
   }
 
   <E extends Enum<E>> E choice(Setting setting, Class<E> choices) {
@@ -170,10 +157,5 @@ record SettingReader(Map<Setting, String> given) {
             + value
             + "'; it must be "
             + expected);
-  }
-
-  private static long part(Matcher form, int group) {
-    String digits = form.group(group);
-    return digits == null ? 0 : Long.parseLong(digits);
   }
 }

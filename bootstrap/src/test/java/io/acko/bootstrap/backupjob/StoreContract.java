@@ -248,4 +248,19 @@ abstract class StoreContract {
         .contains(running.text(), other + "/manifest.json");
     assertThat(restore(newest.id())).isInstanceOf(JobResult.Restored.class);
   }
+
+  @Test
+  void findsPlainFilesUnlessTheyMixBackups() throws Exception {
+    String header = "printf 'Version 3.1\\n# namespace test\\n' | rclone rcat ";
+    runner.shell(header + remote("monday/a.asb"));
+    BackupSummary found = ((JobResult.Found) run(NEWEST)).backup();
+    assertThat(found.id()).isEqualTo(BackupId.PLAIN);
+    assertThat(found.namespaces())
+        .extracting(BackupSummary.Namespace::name)
+        .containsExactly("test");
+    assertThat(found.warnings()).hasSize(1);
+
+    runner.shell(header + remote("tuesday/a.asb"));
+    assertThat(failure(run(NEWEST))).startsWith("PERMANENT BackupNotFound");
+  }
 }

@@ -1,6 +1,7 @@
 package io.acko.bootstrap.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.informer.ChangeListener;
 import io.acko.adapters.kubernetes.informer.ClusterWatch;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,5 +136,20 @@ class ProcessHealthTest {
   private static VirtualThreadReconcileExecutor idle() {
     return new VirtualThreadReconcileExecutor(
         () -> Instant.EPOCH, () -> false, Duration.ofMinutes(5), Duration.ofSeconds(1));
+  }
+
+  @Test
+  void livenessFailsWhileNoReconcileEnds() {
+    CompletableFuture<String> end = new CompletableFuture<>();
+    try (var executor =
+        new VirtualThreadReconcileExecutor(
+            () -> Instant.EPOCH, () -> false, Duration.ofMillis(1), Duration.ofSeconds(1))) {
+      ProcessHealth health = health(new Watch(true, NOTHING), executor);
+      executor.start(new ClusterKey("a", "b"), end::join);
+      await().until(() -> health.livenessFailure().isPresent());
+
+      end.complete("");
+      await().until(() -> health.livenessFailure().isEmpty());
+    }
   }
 }

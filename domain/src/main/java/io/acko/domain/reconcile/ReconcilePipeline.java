@@ -137,6 +137,8 @@ final class ReconcilePipeline {
     PREFLIGHT.forEach(plan::add);
     // A pod that cannot join would block a new replication factor and every disruption.
     plan.add(new SurplusPodPolicy(), FINALIZER, PDB, FENCE);
+    plan.addIndependent(PvcPolicy::expand);
+    plan.add(VOLUME_CAPACITY);
     // The remaining node must keep both replicas' records until the other one has left.
     plan.add(new SingleNodeScaleDownPolicy(), FINALIZER, PDB, FENCE);
     // Running nodes must have a new replication factor before any node starts with it.
@@ -145,11 +147,11 @@ final class ReconcilePipeline {
 
   /** Writes the Kubernetes objects. This stops no pod. */
   private static void converge(PlanBuilder plan) {
-    plan.addIndependent(new PvcPolicy());
-    plan.add(VOLUME_CAPACITY);
+
     plan.addIndependent(new ConfigMapPolicy());
     plan.addIndependent(new ServicePolicy());
     plan.addIndependent(new NetworkIsolationPolicy());
+    plan.addIndependent(new PvcPolicy());
 
     // No pod may start without its configuration and network policy, and a rejected PVC resize
     // must change no pod.

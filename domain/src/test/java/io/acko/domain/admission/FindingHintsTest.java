@@ -73,8 +73,8 @@ class FindingHintsTest {
       delimiter = '|',
       textBlock =
           """
-      storage-engine: {type: device, files: [/d/a], filesize: 1G} | did you mean file?
-      storage-engine: {type: memory, files: [/d/a], filesize: 1G} | did you mean file?
+      storage-engine: {type: device, fille: [/d/a], filesize: 1G} | did you mean file?
+      storage-engine: {type: memory, fille: [/d/a], filesize: 1G} | did you mean file?
       storage-engine: {type: memory, data-siz: 1G}                | did you mean data-size?
       storage-engin: {type: memory, data-size: 1G}                | did you mean storage-engine?
       storage-engine: {type: disk}                                | use memory or device

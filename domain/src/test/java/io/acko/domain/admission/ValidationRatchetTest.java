@@ -97,7 +97,7 @@ class ValidationRatchetTest {
         stored.with(
             "metadata",
             stored.map("metadata").with("deletionTimestamp", JsonValue.of("2026-06-01T12:00:00Z")));
-    assertThat(update(example, Doc.of("{}"), terminating))
+    assertThat(update(example, stored, terminating))
         .isEqualTo(new AdmissionResult.Allowed(List.of()));
   }
 

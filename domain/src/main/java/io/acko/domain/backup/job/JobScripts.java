@@ -223,7 +223,7 @@ final class JobScripts {
           for namespace in $NAMESPACES; do
             directory=$DIRECTORY$id/$namespace
             run "back up namespace $namespace" absctl backup -n "$namespace" -d "$directory" \\
-              -h "$NODES" $FORMAT_FLAGS $RATE_FLAGS
+              -h "$NODES" --compact $FORMAT_FLAGS $RATE_FLAGS
             records=$(count records-read) indexes=$(count s-index-read) udfs=$(count udf-read)
             files=$(count files-written)
             bytes=$(count bytes-written)
@@ -343,24 +343,25 @@ final class JobScripts {
    */
   private static final String PLAIN =
       """
-        read_plain() {
-          : >plain
-          [ "$KIND" != pvc ] || [ -e "$STORE" ] || return 0
-          run "list $URL" rclone lsf "$STORE/" --recursive --max-depth 2 --files-only --filter '- /lost+found/**'
-          ! grep -qE '^(owner[.]|manifest[.]json)' out ||
-            fail BackupNotFound "$URL is a single backup of the operator. Move its name from prefix to backupId"
-          awk -F / '/[.]asb$/ && !seen[NF > 1 ? $1 : ""]++' out >first
-          while read -r file; do
-            run "read $URL/$file" rclone cat --head 200 "$STORE/$file"
-            namespace=$(sed -n '2s/^# namespace //p' out) compression=NONE
-            [ -n "$namespace" ] || { namespace=$(basename "$(dirname "$URL/$file")") compression=ZSTD; }
-            ! cut -d ' ' -f 1 plain | grep -qxF -e "$namespace" ||
-              fail BackupNotFound "$URL has several directories for namespace $namespace. Set prefix to one of them"
-            echo "$namespace 0 0 0 1 $compression ${file%"${file##*/}"}" >>plain
-          done <first
-        }
-        selected() { awk 'index(" " ENVIRON["NAMESPACES"] " ", " " $1 " ")'; }
-        """;
+      read_plain() {
+        : >plain
+        [ "$KIND" != pvc ] || [ -e "$STORE" ] || return 0
+        run "list $URL" rclone lsf "$STORE/" --recursive --max-depth 2 --files-only --filter '- /lost+found/**'
+        ! grep -qE '^(owner[.]|manifest[.]json)' out ||
+          fail BackupNotFound "$URL is a single backup of the operator. Move its name from prefix to backupId"
+        sed -n '/[.]asb$/p' out >files
+        while read -r file; do
+          run "read $URL/$file" rclone cat --head 200 "$STORE/$file"
+          namespace=$(sed -n '2s/^# namespace //p' out) compression=NONE
+          [ -n "$namespace" ] || { namespace=$(basename "$(dirname "$URL/$file")") compression=ZSTD; }
+          echo "$namespace 0 0 0 1 $compression ${file%"${file##*/}"}" >>plain
+        done <files
+        sort -u -o plain plain
+        awk 'namespaces[$1]++ || directories[$7]++ { exit 1 }' plain ||
+          fail BackupNotFound "$URL mixes several backups. Give each namespace one directory with one backup"
+      }
+      selected() { awk 'index(" " ENVIRON["NAMESPACES"] " ", " " $1 " ")'; }
+      """;
 
   /**
    * Reads the manifest of {@code $BACKUP_ID}, or else that of the last good backup of the cluster.
@@ -373,14 +374,14 @@ final class JobScripts {
       HISTORY
           + PLAIN
           + """
-                if [ "${BACKUP_ID:-}" = plain ]; then
-                  read_plain
-                  selected <plain >counts
-                  [ "$(wc -l <counts)" = "$(echo $NAMESPACES | wc -w)" ] || fail BackupNotFound "$URL no longer has all of $NAMESPACES"
-                  : >indexes
-                  exit
-                elif [ -n "${BACKUP_ID:-}" ]; then
-                  list "$BACKUP_ID"
+          if [ "${BACKUP_ID:-}" = plain ]; then
+            read_plain
+            selected <plain >counts
+            [ "$(wc -l <counts)" = "$(echo $NAMESPACES | wc -w)" ] || fail BackupNotFound "$URL no longer has all of $NAMESPACES"
+            : >indexes
+            exit
+          elif [ -n "${BACKUP_ID:-}" ]; then
+            list "$BACKUP_ID"
             id=$(having manifest.json)
             : >history
           else
@@ -395,11 +396,11 @@ final class JobScripts {
             fi
             [ -z "${BACKUP_ID:-}" ] || fail BackupNotFound "$URL/$BACKUP_ID has no manifest.json, so it is not a complete backup"
             read_plain
-                        [ -s plain ] || { succeed NoBackup; exit; }
-                        warn "The files have no manifest. Not verified: that the backup is complete, that its files are unchanged, and that the namespaces have room. Compare the number of restored records with the old cluster"
-                        succeed Found "$(printf '"backup":{"id":"plain","sizeBytes":0,"namespaces":[%s],%s}' \\\\
-                          "$(sed -E 's/^([^ ]*).*/{"name":"\\\\1","records":0,"dataBytes":0}/; $!s/$/,/' plain | tr -d '\\\\n')" "$(warnings)")"
-                        exit
+            [ -s plain ] || { succeed NoBackup; exit; }
+            warn "The files have no manifest. Not verified: that the backup is complete, that its files are unchanged, and that the namespaces have room. Compare the number of restored records with the old cluster"
+            succeed Found "$(printf '"backup":{"id":"plain","sizeBytes":0,"namespaces":[%s],%s}' \\
+              "$(sed -E 's/^([^ ]*).*/{"name":"\\1","records":0,"dataBytes":0}/; $!s/$/,/' plain | tr -d '\\n')" "$(warnings)")"
+            exit
           fi
           run "read the manifest of $URL/$id" rclone copyto "$STORE/$id/manifest.json" manifest
           is_sealed manifest ||
@@ -465,15 +466,15 @@ final class JobScripts {
           while read -r namespace records _ udfs files compression directory; do
             written=0 expired=0 existed=0 skipped=0
             set -- --no-generation --retry-max-attempts 10 ${SETS:+--set-list "$SETS"}
-                        if [ "$BACKUP_ID" = plain ]; then
-                          directory=$DIRECTORY$directory FORMAT_FLAGS="$FORMAT_FLAGS --compress $compression"
-                          run "validate namespace $namespace" absctl restore --validate -n "$namespace" -d "${directory:=/}" $FORMAT_FLAGS
-                          records=$(count records-read) udfs=$(count udf-read)
-                        else
-                          directory=$DIRECTORY$BACKUP_ID/$namespace
-                          set -- "$@" --no-indexes
-                        fi
-                        if [ "$EXISTING_RECORDS" = Overwrite ]; then set -- "$@" --replace; else set -- "$@" --unique; fi
+            if [ "$BACKUP_ID" = plain ]; then
+              directory=$DIRECTORY$directory FORMAT_FLAGS="$FORMAT_FLAGS --compress $compression"
+              run "validate namespace $namespace" absctl restore --validate -n "$namespace" -d "${directory:=/}" $FORMAT_FLAGS
+              records=$(count records-read) udfs=$(count udf-read)
+            else
+              directory=$DIRECTORY$BACKUP_ID/$namespace
+              set -- "$@" --no-indexes
+            fi
+            if [ "$EXISTING_RECORDS" = Overwrite ]; then set -- "$@" --replace; else set -- "$@" --unique; fi
             if [ "$udfs" -gt 0 ] && [ -s udfs ] && { [ "$EXISTING_RECORDS" = Keep ] || [ -n "$SETS" ]; }; then
               set -- "$@" --no-udfs
               [ -n "$restored" ] || warn "The cluster keeps its own UDFs; the $udfs of the backup were not restored"

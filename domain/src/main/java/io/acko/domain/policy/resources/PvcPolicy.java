@@ -41,7 +41,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     ClusterPvcs pvcs = context.pvcs();
     RackTopology topology = context.topology();
-    List<WriteStep> kept = keep(context.observed());
+    List<WriteStep> kept = keep(context.observed(), pvcs.all().stream());
     List<Pvc> left =
         pvcs.all().stream().filter(pvc -> isAbandoned(context, topology, pvc)).toList();
     List<WriteStep> discarded = discard(context, topology);
@@ -100,9 +100,15 @@ public final class PvcPolicy implements ReconcilePolicy {
         .findFirst();
   }
 
-  private static List<WriteStep> keep(ObservedCluster observed) {
-    return ClusterPvcs.of(observed).all().stream()
-        .filter(pvc -> hasPod(observed, pvc) && !pvc.object().terminating())
+  /** Only requests larger volumes, for which {@link VolumeCapacityPolicy} may then wait. */
+  public static PolicyResult expand(ReconcileContext context) {
+    Stream<Pvc> small =
+        context.pvcs().all().stream().filter(pvc -> pvc.isSmallerThanIn(context.spec()));
+    return PolicyResult.of(keep(context.observed(), small));
+  }
+
+  private static List<WriteStep> keep(ObservedCluster observed, Stream<Pvc> pvcs) {
+    return pvcs.filter(pvc -> hasPod(observed, pvc) && !pvc.object().terminating())
         .flatMap(pvc -> keep(observed, pvc).stream())
         .toList();
   }

@@ -9,6 +9,7 @@ import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Reason;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -22,7 +23,9 @@ public final class VolumeCapacityPolicy implements ReconcilePolicy {
         context.pvcs().all().stream()
             .filter(pvc -> context.topology().forPod(pvc.pod()).isPresent())
             .filter(
-                pvc -> pvc.isSmallerThanIn(context.spec()) && !pvc.growsAtNextMount(context.spec()))
+                pvc ->
+                    pvc.isSmallerThanIn(context.spec())
+                        && !pvc.growsAtNextMount(context.spec(), context.now()))
             .filter(pvc -> getsLargerFiles(context, pvc))
             .map(Pvc::describeSize)
             .toList();
@@ -30,7 +33,8 @@ public final class VolumeCapacityPolicy implements ReconcilePolicy {
         ? new PolicyResult.InSync()
         : PolicyResult.waitFor(
             Reason.WAITING_FOR_VOLUME_EXPANSION,
-            "The larger data files wait for their volumes: " + String.join("; ", small));
+            "The larger data files wait for their volumes: " + String.join("; ", small),
+            Duration.ofMinutes(1));
   }
 
   private static boolean getsLargerFiles(ReconcileContext context, Pvc pvc) {

@@ -152,7 +152,6 @@ public record NamespaceStorage(
                 next.filesMissingFrom(files)
                     .findFirst()
                     .map(file -> "starts to use " + file.text()))
-        .or(() -> Optional.of("gets a larger filesize").filter(_ -> next.isTruncatedBy(this)))
         .or(
             () ->
                 hasLargerIndexBudgetThan(next)

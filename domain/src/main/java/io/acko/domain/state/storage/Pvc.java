@@ -1,5 +1,7 @@
 package io.acko.domain.state.storage;
 
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Timestamps;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -8,6 +10,8 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -80,11 +84,18 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return isBound() && exceeds(spec, capacity());
   }
 
-  /** Returns whether the volume has the size in the spec, and only its file system has not. */
-  public boolean growsAtNextMount(ClusterSpec spec) {
+  /**
+   * Returns whether the volume has the size in the spec, and only its file system has not. The
+   * kubelet gets five minutes to resize a mounted one, or to report that it cannot.
+   */
+  public boolean growsAtNextMount(ClusterSpec spec, Instant now) {
     String allocated =
         object.body().text("status", "allocatedResources", "storage").orElse(requested());
-    return condition("FileSystemResizePending").isPresent()
+    return condition("FileSystemResizePending")
+            .flatMap(one -> one.text("lastTransitionTime"))
+            .flatMap(Timestamps::parse)
+            .filter(now.minus(Duration.ofMinutes(5))::isAfter)
+            .isPresent()
         && resizeError().isEmpty()
         && !exceeds(spec, allocated);
   }
@@ -97,7 +108,9 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
 
   /** Returns why the storage driver has not expanded the volume (Kubernetes 1.32). */
   public Optional<String> resizeError() {
-    return condition("ControllerResizeError").or(() -> condition("NodeResizeError"));
+    return condition("ControllerResizeError")
+        .or(() -> condition("NodeResizeError"))
+        .map(one -> one.text("message").orElse("the resize failed"));
   }
 
   /** Describes the state of an expansion. */
@@ -110,12 +123,11 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
             resizeError().map(": "::concat).orElse(""));
   }
 
-  private Optional<String> condition(String type) {
+  private Optional<JsonObject> condition(String type) {
     return object
         .body()
         .objects("status", "conditions")
         .filter(one -> one.has("type", type) && one.has("status", "True"))
-        .map(one -> one.text("message").orElse(type))
         .findFirst();
   }
 }

@@ -44,7 +44,7 @@ public final class PodFailures {
   private static boolean hasRevision(ObservedPod pod, ClusterSpec spec) {
     return spec.rack(pod.rack())
         .filter(rack -> ServerConfig.of(spec, rack).hash().equals(pod.revision().configHash()))
-        .filter(rack -> PodSpecHash.digest(spec, rack).equals(pod.revision().podSpecHash()))
+        .filter(rack -> PodSpecHash.matches(pod.revision().podSpecHash(), spec, rack))
         .isPresent();
   }
 

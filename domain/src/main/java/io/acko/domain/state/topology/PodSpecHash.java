@@ -199,4 +199,9 @@ public final class PodSpecHash {
       case VolumeSource.Missing _ -> JsonObject.EMPTY;
     };
   }
+
+  /** Returns whether this or an earlier operator version computes the hash for the spec. */
+  static boolean matches(String hash, ClusterSpec spec, Rack rack) {
+    return hash.equals(digest(spec, rack)) || hash.equals(digestWithMetadata(spec, rack));
+  }
 }

@@ -112,7 +112,7 @@ public record RackStatefulSet(
         object.body().map("spec").map("template").map("metadata").map("annotations");
     Rack settings = spec.rack(id).orElseGet(() -> Rack.withDefaults(id));
     return hashes.has(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, settings).hash())
-        && hashes.has(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, settings));
+        && PodSpecHash.matches(hashes.text(ObjectNames.POD_SPEC_HASH).orElse(""), spec, settings);
   }
 
   /** Returns whether its controller has observed its latest generation. */

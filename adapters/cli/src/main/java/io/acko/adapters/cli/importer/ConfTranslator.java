@@ -79,9 +79,9 @@ final class ConfTranslator {
         case "drop" -> remove(section, entry, "dropped, because " + rule[1]);
         case "rename" -> move(section, entry.name(), section, rule[1]);
         case "move" -> {
+          String last = section.get(entry.name()).orElseThrow().value();
           remove(section, entry, "now " + rule[1] + " of each namespace");
-          root.all("namespace")
-              .forEach(one -> one.children().addFirst(entry.as(rule[1], entry.value())));
+          root.all("namespace").forEach(one -> one.children().addFirst(entry.as(rule[1], last)));
         }
         default -> applyRules(entry, path + "/");
       }
@@ -90,7 +90,10 @@ final class ConfTranslator {
 
   private void namespace(ConfEntry namespace) {
     boolean mayExpire =
-        namespace.get("memory-size").or(() -> namespace.get("default-ttl")).isPresent();
+        namespace
+            .get("memory-size")
+            .or(() -> namespace.get("default-ttl").filter(ttl -> !ttl.value().equals("0")))
+            .isPresent();
     if (mayExpire
         && namespace
             .get("nsup-period")
@@ -104,8 +107,21 @@ final class ConfTranslator {
     ConfEntry engine = engine(namespace);
     if (engine.get("file").or(() -> engine.get("device")).isEmpty()) {
       memoryOnly(namespace, engine);
-      return;
+    } else {
+      persistent(namespace, engine);
     }
+    engine
+        .get("evict-used-pct")
+        .filter(limit -> limit.size().orElse(0L) >= 70)
+        .ifPresent(
+            limit ->
+                add(
+                    engine,
+                    limit.as("stop-writes-used-pct", 100),
+                    "at the default of 70, writes would stop before eviction starts"));
+  }
+
+  private void persistent(ConfEntry namespace, ConfEntry engine) {
     move(namespace, "memory-size", namespace, "indexes-memory-budget");
     move(namespace, "high-water-memory-pct", namespace, "evict-indexes-memory-pct");
     move(namespace, "high-water-disk-pct", engine, "evict-used-pct");
@@ -123,7 +139,7 @@ final class ConfTranslator {
             remove(
                 old,
                 one,
-                "now storage-engine memory, which needs as much memory as its files or devices are large"));
+                "now storage-engine memory, which needs as much memory as its files or devices are large, and evicts for its data only at evict-used-pct"));
     ConfEntry engine =
         new ConfEntry(
             old.line(),
@@ -164,7 +180,8 @@ final class ConfTranslator {
 
   /** Before 7.1, the write block was also the largest record and the unit of the cache. */
   private void writeBlocks(ConfEntry namespace, ConfEntry engine) {
-    long block = engine.get("flush-size").flatMap(ConfEntry::size).orElse(MIB);
+    long block = engine.get("write-block-size").flatMap(ConfEntry::size).orElse(MIB);
+    move(engine, "write-block-size", engine, "flush-size");
     if (block > MIB) {
       add(
           namespace,

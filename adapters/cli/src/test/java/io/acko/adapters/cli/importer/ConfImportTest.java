@@ -28,6 +28,7 @@ class ConfImportTest {
           FILE data-in-memory false; scheduler-mode noop; } | storage-engine/type | device
           FILE write-block-size 4M; } | max-record-size | 4194304
           FILE write-block-size 128K; post-write-queue 8; } | storage-engine/post-write-cache | 1048576
+          high-water-disk-pct 75; FILE } | storage-engine/stop-writes-used-pct | 100
           FILE min-avail-pct 7; } | storage-engine/stop-writes-avail-pct | 7
           storage-engine memory {; data-size 1G; } | storage-engine/data-size | 1G
           """)

@@ -30,7 +30,7 @@ public final class JsonConverter {
   private static final KubernetesSerialization MODELS = new KubernetesSerialization();
 
   /** Longer numbers are kept as strings: 1e999999999 would expand to a gigabyte of digits. */
-  private static final int MAX_DIGITS = 400;
+  private static final int MAX_DIGITS = 40;
 
   private static final int MAX_LONG_DIGITS = 18;
 

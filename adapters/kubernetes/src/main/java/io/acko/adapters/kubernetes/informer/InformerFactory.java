@@ -25,7 +25,9 @@ import java.util.TreeMap;
  * which may not contain this operator's writes from before a restart.
  */
 final class InformerFactory {
-  private static final long PAGE = 500;
+  /** A page is parsed as a whole, and each object can have a megabyte. */
+  private static final long PAGE = 25;
+
   private static final long NO_RESYNC = 0;
 
   private final KubernetesClient client;

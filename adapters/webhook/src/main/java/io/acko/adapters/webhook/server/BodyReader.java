@@ -36,11 +36,12 @@ final class BodyReader {
           discard(from, block);
           return new RequestBody.TooLong();
         }
-        if (!budget.tryAcquire()) {
+        int needed = blocks(bytes.size() + read) - taken;
+        if (!budget.tryAcquire(needed)) {
           discard(from, block);
           return new RequestBody.OverBudget();
         }
-        taken++;
+        taken += needed;
         bytes.write(block, 0, read);
       }
       kept = true;
@@ -57,8 +58,9 @@ final class BodyReader {
     budget.release(blocks(body.bytes().length));
   }
 
+  /** The first block is free, so that large bodies cannot keep the usual ones out. */
   private static int blocks(int length) {
-    return (length + BLOCK - 1) / BLOCK;
+    return (length - 1) / BLOCK;
   }
 
   private static int fill(InputStream from, byte[] block) throws IOException {

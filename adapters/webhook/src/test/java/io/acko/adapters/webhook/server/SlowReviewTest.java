@@ -1,6 +1,7 @@
 package io.acko.adapters.webhook.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.cron.UnixCronCalendar;
 import io.acko.application.usecase.AdmitResource;
@@ -62,5 +63,20 @@ class SlowReviewTest {
 
   private static String review(String spec) {
     return JsonPrinter.print(Reviews.creation(Reviews.cluster(3))).replace("\"size\":3", spec);
+  }
+
+  @Test
+  void webhookIsStuckOnlyWhileAllItsThreadsAre() {
+    CompletableFuture<HttpReply> reply = new CompletableFuture<>();
+    try (ReviewExecutor executor = new ReviewExecutor(Duration.ofMillis(100))) {
+      for (int i = 0; i < 4; i++) {
+        assertThat(executor.isStuck()).isFalse();
+        executor.execute(reply::join, () -> {});
+      }
+      await().until(executor::isStuck);
+
+      reply.complete(HttpReply.error(500, "late"));
+      await().until(() -> !executor.isStuck());
+    }
   }
 }
