@@ -6,9 +6,11 @@ metadata:
 spec:
   size: 3
   image: aerospike:ce-8.1.2.5
-  networkPolicyConfig: {enabled: true
-  allowedClients:
-    - podSelector: {} # every pod of this namespace, type: kubernetes}
+  networkPolicyConfig:
+    enabled: true
+    type: kubernetes
+    allowedClients:
+      - podSelector: {} # every pod of this namespace
   podSpec:
     aerospikeContainer:
       resources:

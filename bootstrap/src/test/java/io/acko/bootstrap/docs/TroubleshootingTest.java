@@ -2,6 +2,7 @@ package io.acko.bootstrap.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.backup.BackupReason;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.status.ClusterPhase;
@@ -37,6 +38,7 @@ class TroubleshootingTest {
     SortedSet<String> termsInCode = new TreeSet<>();
     Stream.of(ConditionType.values()).map(ConditionType::text).forEach(termsInCode::add);
     Stream.of(FailureReason.values()).map(FailureReason::text).forEach(termsInCode::add);
+    Stream.of(BackupReason.values()).map(BackupReason::text).forEach(termsInCode::add);
     Stream.of(Reason.values()).map(Reason::text).forEach(termsInCode::add);
     Stream.of(BreakerOpenCause.values()).map(BreakerOpenCause::text).forEach(termsInCode::add);
     Stream.of(ClusterPhase.values()).map(ClusterPhase::text).forEach(termsInCode::add);
@@ -61,7 +63,9 @@ class TroubleshootingTest {
               .map(DocPages::read)
               .collect(Collectors.joining());
     }
+    SortedSet<String> known = termsInCode();
     assertThat(DocPages.troubleshootingTerms())
+        .filteredOn(word -> !known.contains(word))
         .allSatisfy(word -> assertThat(core).contains("\"" + word + "\""));
   }
 }

@@ -17,9 +17,12 @@ import java.util.stream.Stream;
 public final class PodMetadata {
   private static final List<String> SECTIONS = List.of("labels", "annotations");
 
-  /** These describe the pod itself, so they must not be copied from a newer template. */
+  /**
+   * These describe the pod itself or are immutable, so they are not copied from a newer template.
+   */
   private static final Pattern RESERVED =
-      Pattern.compile("controller-revision-hash|(acko|(apps|statefulset)\\.kubernetes)\\.io/.*");
+      Pattern.compile(
+          "controller-revision-hash|(acko|(apps|statefulset|container.apparmor.security.beta)\\.kubernetes)\\.io/.*");
 
   private PodMetadata() {}
 

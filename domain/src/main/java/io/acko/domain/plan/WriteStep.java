@@ -90,12 +90,7 @@ public sealed interface WriteStep {
 
   /** Merges labels and annotations into a pod's metadata. A null value removes its key. */
   record PatchPod(ObjectRef target, JsonObject metadata, WritePrecondition precondition)
-      implements ApiWrite {
-    @Override
-    public boolean isBestEffort() {
-      return true;
-    }
-  }
+      implements ApiWrite {}
 
   /** Patches the metadata of the cluster resource. */
   record PatchMetadata(ObjectRef target, MetadataPatch patch, WritePrecondition precondition)

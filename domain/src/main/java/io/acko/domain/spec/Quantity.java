@@ -57,6 +57,7 @@ public final class Quantity {
 
   /** Compares two quantities by value; a malformed one counts as 0. */
   public static boolean isLarger(String size, String other) {
-    return parse(size).orElse(BigDecimal.ZERO).compareTo(parse(other).orElse(BigDecimal.ZERO)) > 0;
+    return !size.equals(other)
+        && parse(size).orElse(BigDecimal.ZERO).compareTo(parse(other).orElse(BigDecimal.ZERO)) > 0;
   }
 }

@@ -2,6 +2,7 @@ package io.acko.adapters.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.admission.SpecLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,12 @@ class AckoCompatibilityTest {
             expected.remove("required");
           }
           Map<String, String> actual = new TreeMap<>(ours.getOrDefault(path, new TreeMap<>()));
+          // The general limits of ADR 0093.
+          if (!expected.containsKey("maxItems")) {
+            actual.remove(
+                "maxItems", "" + SpecLimits.maxItems(path.substring(path.lastIndexOf('.') + 1)));
+          }
+          actual.remove("maxLength", "" + SpecLimits.MAX_LENGTH);
           if (expected.containsKey("enum")) {
             // Our enums may have additional values.
             assertThat(String.valueOf(actual.remove("enum")).split(","))

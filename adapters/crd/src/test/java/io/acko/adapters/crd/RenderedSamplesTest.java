@@ -66,9 +66,10 @@ class RenderedSamplesTest {
   @Test
   void sampleHashesAreUnchanged() throws IOException, InvalidYamlException {
     List<String> hashes = new ArrayList<>();
-    for (Path sample : samples(OWN_SAMPLES)) {
+    Path frozen = Path.of("src/test/resources/hashed-samples");
+    for (Path sample : samples(frozen)) {
       for (ClusterResource cluster : clusters(sample)) {
-        ClusterSpec spec = effectiveSpec(cluster, OWN_SAMPLES);
+        ClusterSpec spec = effectiveSpec(cluster, frozen);
         for (Rack rack : spec.racks()) {
           hashes.add(
               "%s %s-%d pod=%s config=%s"

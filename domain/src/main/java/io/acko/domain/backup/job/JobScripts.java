@@ -352,7 +352,7 @@ final class JobScripts {
         sed -n '/[.]asb$/p' out >files
         while read -r file; do
           run "read $URL/$file" rclone cat --head 200 "$STORE/$file"
-          namespace=$(sed -n '2s/^# namespace //p' out) compression=NONE
+          namespace=$(sed -n '1{/^Version /!q;}; 2s/^# namespace //p' out) compression=NONE
           [ -n "$namespace" ] || { namespace=$(basename "$(dirname "$URL/$file")") compression=ZSTD; }
           echo "$namespace 0 0 0 1 $compression ${file%"${file##*/}"}" >>plain
         done <files
@@ -477,7 +477,7 @@ final class JobScripts {
             if [ "$EXISTING_RECORDS" = Overwrite ]; then set -- "$@" --replace; else set -- "$@" --unique; fi
             if [ "$udfs" -gt 0 ] && [ -s udfs ] && { [ "$EXISTING_RECORDS" = Keep ] || [ -n "$SETS" ]; }; then
               set -- "$@" --no-udfs
-              [ -n "$restored" ] || warn "The cluster keeps its own UDFs; the $udfs of the backup were not restored"
+              [ -n "$restored" ] || warn "The cluster keeps its own UDFs; those of the backup were not restored"
             fi
             if [ "$files" -gt 0 ]; then
               run "restore namespace $namespace" absctl restore -n "$namespace" \\

@@ -55,7 +55,7 @@ class UnixCronCalendarTest {
   @ValueSource(
       strings = {
         "",
-        "@daily",
+        "@never",
         "0 0 2 * * *",
         "60 * * * *",
         "*/0 * * * *",

@@ -40,10 +40,11 @@ class StatusUpgradeTest {
           {"attempts": 2, "activeJob": "nightly-2", "clusterUID": "uid",
            "startTime": "2026-01-02T02:00:00Z", "completionTime": "2026-01-02T02:10:00Z",
            "backup": {"id": "20260102T020000Z-nightly-2-bbbbb", "location": "s3://backups/x",
-             "serverVersion": "8.1.2.5", "sizeBytes": 9,
+             "serverVersion": "8.1.2.5", "sizeBytes": 9, "warnings": ["lacks bins"],
              "namespaces": [{"name": "test", "records": 7, "dataBytes": 8}]},
            "lastScheduleTime": "2026-01-02T02:00:00Z", "nextScheduleTime": "2026-01-03T02:00:00Z",
            "lastSuccessfulTime": "2026-01-02T02:10:00Z", "retentionAppliedFor": "hash",
+           "unconfirmedBackup": "20260102T020000Z-nightly-2-bbbbb LossReported",
            "pendingDeletions": ["20260101T020000Z-nightly-1-aaaaa"]}
           """);
 

@@ -130,7 +130,11 @@ class SpecFieldsTest {
             "Fields that change the pods but are not declared to restart them. Add to "
                 + "PodSpecHash")
         // A new id is a new rack, and the block list restarts only the pods on a blocked node.
-        .containsExactlyInAnyOrder("spec.rackConfig.racks[].id", "spec.k8sNodeBlockList");
+        .containsExactlyInAnyOrder(
+            "spec.rackConfig.racks[].id",
+            "spec.k8sNodeBlockList",
+            "spec.podSpec.metadata.annotations",
+            "spec.podSpec.metadata.labels");
   }
 
   @Test

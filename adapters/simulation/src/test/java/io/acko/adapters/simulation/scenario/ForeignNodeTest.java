@@ -124,7 +124,7 @@ class ForeignNodeTest {
    * A recluster with unequal replication factors stalls, even after they are equal again (8.1.2).
    */
   @Test
-  void oneRestartRecoversStalledMigrations() {
+  void stalledMigrationsRecoverWithoutARestart() {
     SortedSet<String> before = pods();
     type("demo-0-1", "set-config:context=namespace;namespace=test;replication-factor=3");
     before.forEach(_ -> env.user().pods().forEach(pod -> type(pod.key().name(), "recluster:")));
@@ -134,8 +134,7 @@ class ForeignNodeTest {
 
     awaitCompleted();
 
-    assertThat(pods()).hasSize(3).containsAnyElementsOf(before);
-    assertThat(before).filteredOn(uid -> !pods().contains(uid)).hasSize(1);
+    assertThat(pods()).isEqualTo(before);
     assertThat(env.aerospike().info(FIRST, "statistics").orElseThrow())
         .contains("migrate_allowed=true");
   }

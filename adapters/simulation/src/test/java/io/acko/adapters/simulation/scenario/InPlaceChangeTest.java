@@ -39,7 +39,6 @@ class InPlaceChangeTest {
   void endsCompleted() {
     assertThat(status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(status().problem(Category.REVISION)).isEmpty();
-    assertThat(oracles.violations().all()).isEmpty();
   }
 
   @Test
@@ -48,6 +47,7 @@ class InPlaceChangeTest {
     apply();
 
     assertThat(pods()).hasSize(2).isEqualTo(first);
+    assertThat(oracles.violations().all()).isEmpty();
     for (StoredObject pod : store.list(Kinds.POD)) {
       assertThat(pod.label("new")).contains("2");
       assertThat(pod.label("old")).isEmpty();
@@ -60,6 +60,7 @@ class InPlaceChangeTest {
 
     env.engine().run(Duration.ofMinutes(20));
     assertThat(pods()).doesNotContainAnyElementsOf(first);
+    assertThat(oracles.violations().all()).isEmpty();
   }
 
   @Test
@@ -106,7 +107,7 @@ class InPlaceChangeTest {
   }
 
   private List<Uid> pods() {
-    return store.list(Kinds.POD).stream().map(StoredObject::uid).toList();
+    return env.user().pods().stream().map(StoredObject::uid).toList();
   }
 
   private ClusterStatus status() {

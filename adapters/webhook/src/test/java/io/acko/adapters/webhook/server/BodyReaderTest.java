@@ -44,7 +44,10 @@ class BodyReaderTest {
   void rejectsBodyUntilBudgetIsReleased() throws IOException {
     List<RequestBody.Complete> held = filled();
     assertThat(held).hasSizeGreaterThan(3);
-    assertThat(read(1)).isInstanceOf(RequestBody.OverBudget.class);
+    assertThat(read(1 << 20)).isInstanceOf(RequestBody.OverBudget.class);
+    for (int i = 0; i < 20; i++) {
+      assertThat(read(30_000)).isInstanceOf(RequestBody.Complete.class);
+    }
     reader.release(held.getFirst());
     assertThat(read(BodyReader.MAX_BODY_BYTES)).isInstanceOf(RequestBody.Complete.class);
   }

@@ -235,6 +235,19 @@ values:
   cluster.spec.bootstrap.restoreFrom.s3.endpoint: {to: ["https://s3.example.org"], with: *bucket}
   cluster.spec.bootstrap.restoreFrom.s3.prefix: {with: *bucket}
   cluster.spec.bootstrap.restoreFrom.s3.region: {with: *bucket}
+  cluster.spec.bootstrap.restoreFrom.s3.caSecretName: {with: *bucket}
+  cluster.spec.bootstrap.restoreFrom.azure.container:
+    with: &azure
+      spec.bootstrap.restoreFrom.azure.container: backups
+      spec.bootstrap.restoreFrom.azure.endpoint: "https://a.example.org"
+      spec.bootstrap.restoreFrom.azure.credentialsSecretName: azure
+  cluster.spec.bootstrap.restoreFrom.azure.credentialsSecretName: {with: *azure}
+  cluster.spec.bootstrap.restoreFrom.azure.endpoint: {to: ["https://b.example.org"], with: *azure}
+  cluster.spec.bootstrap.restoreFrom.azure.prefix: {with: *azure}
+  cluster.spec.bootstrap.job.affinity: {to: [{podAntiAffinity: {}}], with: *bucket}
+  cluster.spec.bootstrap.job.env: {to: [[{name: HTTPS_PROXY, value: proxy}]], with: *bucket}
+  cluster.spec.bootstrap.namespaces: {with: *bucket}
+  cluster.spec.bootstrap.sets: {with: *bucket}
   cluster.spec.circuitBreaker.failureThreshold: {to: [3]}
   cluster.spec.circuitBreaker.initialBackoff: {to: [4s]}
   cluster.spec.circuitBreaker.maxBackoff: {to: [8s]}
@@ -258,6 +271,7 @@ values:
   cluster.spec.monitoring.prometheusRule.customRules: {to: [[{name: own, rules: [{alert: Down, expr: up == 0}]}]]}
   cluster.spec.monitoring.resources: {to: [{requests: {cpu: 100m, memory: 64Mi}}]}
   cluster.spec.monitoring.serviceMonitor.interval: {to: [15s]}
+  cluster.spec.networkPolicyConfig.allowedClients: {to: [[{namespaceSelector: {}}]], scene: guarded}
   cluster.spec.networkPolicyConfig.type: {scene: guarded}
 
   cluster.spec.operations[].id: {scene: operating}

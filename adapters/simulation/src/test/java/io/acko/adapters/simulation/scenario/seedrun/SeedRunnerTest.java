@@ -114,7 +114,9 @@ class SeedRunnerTest {
         .isEqualTo(
             Map.of(
                 Profile.SHORT,
-                12L,
+                11L,
+                Profile.BACKUPS,
+                1L,
                 Profile.DELETES,
                 1L,
                 Profile.SWARM,

@@ -1,0 +1,30 @@
+# Access from outside Kubernetes, through the Kubernetes node addresses and one port per pod.
+apiVersion: acko.io/v1alpha1
+kind: AerospikeCluster
+metadata:
+  name: reached
+spec:
+  size: 3
+  image: aerospike:ce-8.1.2.5
+  podService: {serviceType: NodePort}
+  seedsFinderServices: {loadBalancer: {}}
+  aerospikeNetworkPolicy: {accessType: pod, alternateAccessType: hostExternal}
+  podSpec:
+    aerospikeContainer:
+      resources:
+        requests: {memory: 1Gi, cpu: 500m}
+        limits: {memory: 2Gi}
+  aerospikeConfig:
+    service:
+      cgroup-mem-tracking: true
+      cluster-name: reached
+    network:
+      service: {address: any, port: 3000}
+      heartbeat: {mode: mesh, port: 3002}
+      fabric: {address: any, port: 3001}
+    namespaces:
+      - name: test
+        replication-factor: 2
+        storage-engine: {type: memory, data-size: 1073741824}
+    logging:
+      - {name: console, context: any info}

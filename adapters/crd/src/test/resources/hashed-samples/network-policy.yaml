@@ -1,0 +1,28 @@
+# A cluster with a NetworkPolicy that restricts the heartbeat and fabric ports to its own pods.
+apiVersion: acko.io/v1alpha1
+kind: AerospikeCluster
+metadata:
+  name: guarded
+spec:
+  size: 3
+  image: aerospike:ce-8.1.2.5
+  networkPolicyConfig: {enabled: true, type: kubernetes}
+  podSpec:
+    aerospikeContainer:
+      resources:
+        requests: {memory: 1Gi, cpu: 500m}
+        limits: {memory: 2Gi}
+  aerospikeConfig:
+    service:
+      cgroup-mem-tracking: true
+      cluster-name: guarded
+    network:
+      service: {address: any, port: 3000}
+      heartbeat: {mode: mesh, port: 3002}
+      fabric: {address: any, port: 3001}
+    namespaces:
+      - name: test
+        replication-factor: 2
+        storage-engine: {type: memory, data-size: 1073741824}
+    logging:
+      - {name: console, context: any info}
