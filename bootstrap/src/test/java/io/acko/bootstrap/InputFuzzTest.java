@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,11 @@ public class InputFuzzTest {
   @Test
   void findsNothing() throws Exception {
     Path output = Files.createDirectories(Path.of("target", "fuzz-reports"));
+    // Without a long input to start from, the inputs stay a few bytes long for minutes.
+    Path corpus = Files.createDirectories(output.resolve("corpus"));
+    byte[] first = new byte[400];
+    new Random(1).nextBytes(first);
+    Files.write(corpus.resolve("first"), first);
     Process jazzer =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -64,7 +70,7 @@ public class InputFuzzTest {
                 "--coverage_report=" + output.resolve("coverage.txt"),
                 "-artifact_prefix=" + output + "/",
                 "-timeout=20",
-                "-len_control=0",
+                corpus.toString(),
                 "-max_len=400",
                 "-max_total_time=" + Integer.getInteger("fuzz.seconds", 1200))
             .redirectErrorStream(true)
