@@ -84,6 +84,7 @@ class AdaptersTest {
               Set.of(
                   "ApiRequests",
                   "BackupCache",
+                  "UnreadableObjects",
                   "HealthCheck",
                   "TelemetryEndpoint",
                   "WatchAges",

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -147,14 +148,14 @@ final class DataSafetyUpdateRules {
         .toList();
   }
 
-  /** Describes some of the differences between the PVC templates of a rack, by volume. */
-  private interface Comparison {
-    Map<String, String> apply(
-        Map<String, VolumeSource.PvcTemplate> before, Map<String, VolumeSource.PvcTemplate> after);
-  }
-
   private static Stream<RuleMatch> claims(
-      ValidationInput before, ValidationInput after, Comparison comparison) {
+      ValidationInput before,
+      ValidationInput after,
+      BiFunction<
+              Map<String, VolumeSource.PvcTemplate>,
+              Map<String, VolumeSource.PvcTemplate>,
+              Map<String, String>>
+          comparison) {
     if (!before.isComplete() || !after.isComplete()) {
       return Stream.empty();
     }

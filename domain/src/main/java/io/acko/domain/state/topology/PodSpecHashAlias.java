@@ -56,12 +56,12 @@ public record PodSpecHashAlias(String foreign, String own) {
         on(set).filter(one -> one.own.equals(found)).map(one -> "," + one.foreign).orElse("");
     return resource
         .desiredAndAppliedSpecs()
-        .filter(spec -> spec.document().map("podSpec").has("metadata"))
         .flatMap(
             spec ->
                 Stream.of(spec.rack(rack.id()).orElse(rack))
                     .filter(one -> PodSpecHash.digestWithMetadata(spec, one).equals(found))
                     .map(one -> new PodSpecHashAlias(found + older, PodSpecHash.digest(spec, one))))
+        .filter(alias -> !alias.own.equals(found))
         .findFirst();
   }
 

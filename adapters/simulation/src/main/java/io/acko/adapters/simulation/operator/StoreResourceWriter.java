@@ -13,8 +13,11 @@ import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
@@ -185,7 +188,8 @@ final class StoreResourceWriter implements ResourceWriter {
           switch (entry.getValue()) {
             case JsonNull _ -> result.without(name);
             case JsonObject nested -> result.with(name, merged(target.map(name), nested));
-            case JsonValue value -> result.with(name, value);
+            case JsonString _, JsonNumber _, JsonBoolean _, JsonArray _ ->
+                result.with(name, entry.getValue());
           };
     }
     return result;

@@ -1,0 +1,68 @@
+package io.acko.domain.policy.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.PvcFixtures;
+import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VolumeCapacityPolicyTest {
+  @ParameterizedTest
+  @CsvSource({
+    "8G, 2Gi, Resizing, 9, true",
+    "8G, 10Gi, Resizing, 9, false",
+    "1G, 2Gi, ControllerResizeError, 9, false",
+    "8G, 2Gi, FileSystemResizePending, 1, true",
+    "8G, 2Gi, FileSystemResizePending, 9, false"
+  })
+  void onlyALargerFileWaitsForItsVolume(
+      String filesize, String capacity, String condition, int minutes, boolean waits) {
+    TestCluster cluster = TestCluster.stable(1).withSpec(spec("10Gi", filesize));
+    cluster.withPvcs();
+    ObservedObject pvc =
+        cluster.observed().object(ObjectNames.pvc("data", "demo-0-0")).orElseThrow();
+    JsonObject status =
+        Doc.of(
+            "{status: {capacity: {storage: %s}, conditions: [{type: %s, status: 'True', lastTransitionTime: '%s'}]}}"
+                .formatted(capacity, condition, Clusters.NOON));
+    ObservedCluster observed =
+        cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(status))).observed();
+    ClusterResource resource =
+        observed
+            .resource()
+            .withStatus(observed.status().withAppliedSpec(spec("2Gi", "1G").document()));
+
+    PolicyResult result =
+        new VolumeCapacityPolicy()
+            .evaluate(
+                new ReconcileContext(
+                    observed.withResource(resource),
+                    Clusters.NOON.plus(Duration.ofMinutes(minutes))));
+
+    assertThat(result instanceof PolicyResult.Wait).isEqualTo(waits);
+  }
+
+  private static ClusterSpec spec(String size, String filesize) {
+    JsonObject config =
+        Doc.of(
+            "{namespaces: [{name: test, storage-engine: {type: device, file: /opt/aerospike/data/a, filesize: %s}}]}"
+                .formatted(filesize));
+    return ClusterSpec.read(
+        TestCluster.spec(1)
+            .document()
+            .with("storage", PvcFixtures.storage(size, false))
+            .with("aerospikeConfig", config));
+  }
+}
