@@ -76,7 +76,7 @@ public record ClusterResource(
     return TemplateResolver.nameIn(written)
         .<TemplateResolution>map(
             name -> new TemplateResolution.Unavailable(name, "templates were not read"))
-        .orElse(TemplateResolution.NONE);
+        .orElse(new TemplateResolution.None());
   }
 
   public ClusterResource {

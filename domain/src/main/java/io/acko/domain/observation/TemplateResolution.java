@@ -7,9 +7,6 @@ import java.util.Optional;
 
 /** The result of resolving {@code spec.templateRef} in one reconcile. */
 public sealed interface TemplateResolution {
-  /** The spec has no template reference. */
-  TemplateResolution NONE = new None();
-
   /** Returns the template's values; not found if there is no reference. */
   default ReadResult<JsonObject> values() {
     return switch (this) {

@@ -33,7 +33,7 @@ public record TemplateResolver(
    * @param live the result of reading the current template object
    */
   public TemplateResolution with(ReadResult<JsonObject> live, Instant now) {
-    return nameIn(spec).map(name -> named(name, live, now)).orElse(TemplateResolution.NONE);
+    return nameIn(spec).map(name -> named(name, live, now)).orElse(new TemplateResolution.None());
   }
 
   private TemplateResolution named(String name, ReadResult<JsonObject> live, Instant now) {

@@ -43,8 +43,8 @@ class TemplateResolverTest {
   void ignoresSnapshotWithoutReference() {
     TemplateResolver choice = new TemplateResolver(Doc.of("{size: 1}"), Optional.of(COPY), true);
 
-    assertThat(choice.with(live(NEW), NOW)).isEqualTo(TemplateResolution.NONE);
-    assertThat(TemplateResolution.NONE.snapshotToStore(Optional.of(COPY))).isEmpty();
+    assertThat(choice.with(live(NEW), NOW)).isEqualTo(new TemplateResolution.None());
+    assertThat(new TemplateResolution.None().snapshotToStore(Optional.of(COPY))).isEmpty();
   }
 
   @Test

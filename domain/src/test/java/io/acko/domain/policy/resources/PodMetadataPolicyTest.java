@@ -24,7 +24,7 @@ class PodMetadataPolicyTest {
   void copiesNoKeyThatDescribesThePodItself() {
     PolicyResult result =
         evaluate(
-            "{labels: {team: a, controller-revision-hash: x}, annotations: {acko.io/config-hash: x}}");
+            "{labels: {team: a, controller-revision-hash: x}, annotations: {acko.io/refill: x}}");
 
     JsonObject patch =
         ((WriteStep.PatchPod) ((PolicyResult.Apply) result).steps().getFirst()).metadata();

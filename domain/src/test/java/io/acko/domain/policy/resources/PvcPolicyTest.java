@@ -286,7 +286,7 @@ class PvcPolicyTest {
   void lowersOnlyARequestThatTheDriverHasRefused() {
     JsonObject refused =
         Doc.of(
-            "{spec: {resources: {requests: {storage: 9Gi}}}, status: {capacity: {storage: 1Gi}, conditions: [{type: ControllerResizeError, status: 'True', message: quota}]}}");
+            "{spec: {resources: {requests: {storage: 9Gi}}}, status: {capacity: {storage: 1Gi}, conditions: [{type: ControllerResizeError, status: True, message: quota}]}}");
     TestCluster cluster = world("2Gi", true);
     ObservedObject pvc = claim(cluster, LAST);
     cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(refused.without("status"))));

@@ -35,7 +35,7 @@ class VolumeCapacityPolicyTest {
         cluster.observed().object(ObjectNames.pvc("data", "demo-0-0")).orElseThrow();
     JsonObject status =
         Doc.of(
-            "{status: {capacity: {storage: %s}, conditions: [{type: %s, status: 'True', lastTransitionTime: '%s'}]}}"
+            "{status: {capacity: {storage: %s}, conditions: [{type: %s, status: True, lastTransitionTime: %s}]}}"
                 .formatted(capacity, condition, Clusters.NOON));
     ObservedCluster observed =
         cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(status))).observed();

@@ -292,7 +292,7 @@ class PodRevisionComparisonTest {
     ClusterResource resource = Clusters.resource(spec);
     JsonObject body =
         Doc.of(
-            "{metadata: {annotations: {acko.io/adopted-podspec-hash: '%s=%s'}}, spec: {template: {metadata: {annotations: {acko.io/podspec-hash: '%2$s'}}}}}"
+            "{metadata: {annotations: {acko.io/adopted-podspec-hash: %s=%s}}, spec: {template: {metadata: {annotations: {acko.io/podspec-hash: %2$s}}}}}"
                 .formatted(PEERS, former));
     ObservedObject set =
         new ObservedObject(

@@ -51,6 +51,7 @@ public final class BackupCommand extends StoreCommand {
     super(env);
   }
 
+  @Override
   public Integer call() {
     if (cluster.isEmpty()) {
       throw new UsageException("name the cluster: acko backup NAME");

@@ -102,7 +102,7 @@ final class JobContainers {
   private Optional<String> prepare() {
     owned().toList().reversed().stream()
         .takeWhile(id -> !store.complete().contains(id))
-        .forEach(store.directories()::remove);
+        .forEach(id -> store.directories().remove(id));
     variables.put(
         "BACKUP_ID", variable("ID_PREFIX") + "-" + JsonDigest.of(pod.uid().text()).substring(0, 8));
     store

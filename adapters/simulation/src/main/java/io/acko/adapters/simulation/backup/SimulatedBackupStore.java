@@ -74,7 +74,7 @@ public final class SimulatedBackupStore {
   public Set<String> keys(String id, String namespace) {
     return Optional.ofNullable(directories.get(id))
         .map(files -> files.records().get(namespace))
-        .map(SortedMap::keySet)
+        .map(Map::keySet)
         .orElse(Set.of());
   }
 
