@@ -1,6 +1,5 @@
 package io.acko.domain.admission.rules;
 
-
 import io.acko.domain.spec.CircuitBreakerOverrides;
 import java.time.Duration;
 import java.util.List;

@@ -19,8 +19,8 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.VolumeInitMarker;
-import io.acko.domain.state.topology.PodSpecHashAlias;
 import io.acko.domain.state.topology.PodProfile;
+import io.acko.domain.state.topology.PodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
@@ -115,8 +115,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
     Optional<RackStatefulSet> set = context.topology().forRack(rack.id());
     JsonObject adopted =
-        PodSpecHashAlias.annotations(
-            context.resource(), rack, set.map(RackStatefulSet::object));
+        PodSpecHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
     return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
         .map(
             one ->

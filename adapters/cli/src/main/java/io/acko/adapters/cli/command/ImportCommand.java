@@ -2,12 +2,12 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.importer.ConfImport;
 import io.acko.adapters.crd.yaml.YamlCodec;
-import picocli.CommandLine.Command;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
