@@ -45,6 +45,8 @@ import org.junit.jupiter.api.Test;
 @Tag("nightly")
 public class InputFuzzTest {
   private static final List<JsonObject> SAMPLES = samples();
+  private static final UnaryOperator<String> NODE =
+      FakeInfoResponses.stable("A1", 3, "B2", 2).set("statistics/uptime", "60").responses(3);
 
   @Test
   void findsNothing() throws Exception {
@@ -85,6 +87,8 @@ public class InputFuzzTest {
    */
   public static void fuzzerInitialize() {
     SAMPLES.forEach(sample -> admit(sample, sample));
+    BoundedJson.ofReview("{}".getBytes(UTF_8));
+    new NodeInfoQuery(3).of(NODE);
   }
 
   /** Jazzer calls this with each input. */
@@ -125,10 +129,9 @@ public class InputFuzzTest {
 
   /** Replaces a few characters in the response of a healthy node. */
   private static InfoResponses respond(InfoRequest request, FuzzedDataProvider data) {
-    UnaryOperator<String> node =
-        FakeInfoResponses.stable("A1", 3, "B2", 2).set("statistics/uptime", "60").responses(3);
+
     StringBuilder body = new StringBuilder();
-    request.body().lines().forEach(line -> body.append(line + "\t" + node.apply(line) + "\n"));
+    request.body().lines().forEach(line -> body.append(line + "\t" + NODE.apply(line) + "\n"));
     int start = data.consumeInt(0, body.length());
     return request.read(
         body.replace(start, start + data.consumeInt(0, 20), text(data, 120_000)).toString());

@@ -50,7 +50,8 @@ public final class BackupFixtures {
   public static BackupStatus completed(Uid cluster, Instant start) {
     BackupId id = new BackupId("20260601T110000Z-nightly-x");
     BackupSummary backup = new BackupSummary(id, LOCATION, "8.1.2.0", 7, 100, List.of(), List.of());
-    return status(BackupPhase.COMPLETED, "", cluster, start, Optional.of(backup));
+    return status(
+        BackupPhase.COMPLETED, "7 records, " + LOCATION, cluster, start, Optional.of(backup));
   }
 
   private static BackupStatus status(

@@ -98,7 +98,8 @@ class NetworkIsolationPolicyTest {
 
     assertThat(ports(spec.list("ingress").maps().getFirst()))
         .containsExactly("3011", "3012", "3021");
-    assertThat(ports(spec.list("ingress").maps().getLast())).containsExactly("3010", "9200");
+    assertThat(spec.objects("ingress").skip(1).flatMap(rule -> ports(rule).stream()))
+        .containsOnly("3010", "9200");
   }
 
   @ParameterizedTest

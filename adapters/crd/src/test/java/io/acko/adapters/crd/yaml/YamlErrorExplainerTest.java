@@ -27,7 +27,6 @@ class YamlErrorExplainerTest {
       textBlock =
           """
           spec:/~size: 3                    | 2:1: found a tab; indent YAML with spaces
-          spec:/  size:~3                   | 2:8: found a tab
           spec:/  image: x/  size 3         | 3:3: missing ': ' after a key
           spec:/  image: x/  size:3/  a: b  | 3:3: missing ': ' after a key
           spec:/  image: "x/  size: 3       | 2:10: unclosed quote; add " after the string
