@@ -78,6 +78,12 @@ class ChartTest {
               "grafanaDashboard: {enabled: true, sidecarLabelValue: a}"),
           Map.entry("grafanaDashboard.folder", "grafanaDashboard: {enabled: true, folder: a}"),
           Map.entry("networkPolicy.enabled", "networkPolicy: {enabled: true}"),
+          Map.entry(
+              "networkPolicy.metricsClients",
+              "networkPolicy: {enabled: true, metricsClients: [{podSelector: {}}]}"),
+          Map.entry(
+              "networkPolicy.webhookClients",
+              "networkPolicy: {enabled: true, webhookClients: [{podSelector: {}}]}"),
           Map.entry("podDisruptionBudget.enabled", "podDisruptionBudget: {enabled: false}"),
           Map.entry(
               "podDisruptionBudget.maxUnavailable", "podDisruptionBudget: {maxUnavailable: 2}"),

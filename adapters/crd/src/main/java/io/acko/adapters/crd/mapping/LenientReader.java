@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -41,10 +42,13 @@ final class LenientReader {
           Instant.class,
           Instant.EPOCH);
 
+  /** Looking them up costs more than reading the record. */
+  private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
+
   private LenientReader() {}
 
   static <T> T read(Class<T> record, JsonObject json) {
-    RecordComponent[] components = record.getRecordComponents();
+    RecordComponent[] components = COMPONENTS.computeIfAbsent(record, Class::getRecordComponents);
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     Object[] values =

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -87,7 +86,8 @@ final class CachedClusterObserver implements ClusterObserver {
     return Stream.of(BackupKind.values())
         .flatMap(
             kind ->
-                store.list(kind.kind()).stream().map(one -> BackupMapping.read(kind, one.body())))
+                store.list(kind.kind()).stream()
+                    .flatMap(one -> StoreBackupRepository.resource(one).stream()))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Informers;
@@ -22,7 +21,7 @@ import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
-import io.acko.domain.spec.BackupKind;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -72,8 +71,7 @@ public final class OperatorProcess implements KubernetesPorts {
   }
 
   private static Optional<ClusterKey> clusterOfBackup(StoredObject object) {
-    return BackupKind.of(object.key().kind())
-        .map(kind -> BackupMapping.read(kind, object.body()).cluster());
+    return StoreBackupRepository.resource(object).map(BackupResource::cluster);
   }
 
   private static void enqueue(StoredObject object, Consumer<ClusterKey> onChange) {

@@ -28,12 +28,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Reads backups, restores and schedules from a cache that lags behind the store. */
 public final class StoreBackupRepository implements BackupRepository {
+
+  private static final Function<StoredObject, Optional<BackupResource>> RESOURCE =
+      StoreBackupRepository::convert;
 
   private final FaultInjectingApi api;
   private final Map<BackupKey, BackupResource> cache = new TreeMap<>();
@@ -67,7 +71,11 @@ public final class StoreBackupRepository implements BackupRepository {
   }
 
   /** Converts an object if it is a backup, restore or schedule. */
-  private static Optional<BackupResource> resource(StoredObject object) {
+  static Optional<BackupResource> resource(StoredObject object) {
+    return object.as(RESOURCE);
+  }
+
+  private static Optional<BackupResource> convert(StoredObject object) {
     return Stream.of(BackupKind.values())
         .filter(kind -> kind.kind().equals(object.key().kind()))
         .map(kind -> BackupMapping.read(kind, object.body()))

@@ -18,7 +18,7 @@ final class BasicWorkload {
     user.spec().size(2);
     user.applySpec();
     until(env, ClusterPhase.COMPLETED);
-    user.spec().size(3).label("team", "blue");
+    user.spec().size(3).pullSecret("blue");
     user.applySpec();
     env.engine().run(Duration.ofMinutes(2));
     until(env, ClusterPhase.COMPLETED);

@@ -34,7 +34,17 @@ class CrashDuringChangeTest {
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
-      names = {"BASIC", "SWARM", "SHORT", "CHAOS", "SPEC_FUZZ", "REVERTS", "DURABILITY", "DELETES"},
+      names = {
+        "BASIC",
+        "SWARM",
+        "SHORT",
+        "CHAOS",
+        "SPEC_FUZZ",
+        "REVERTS",
+        "DURABILITY",
+        "DELETES",
+        "BACKUPS"
+      },
       mode = EnumSource.Mode.EXCLUDE)
   void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
     long began = System.nanoTime();

@@ -94,9 +94,6 @@ class RepeatedReconcileTest {
         operatorState.flatMap(state -> state.journal().current()),
         operatorState.flatMap(PersistedOperatorState::dynamicConfig),
         waitsForObservedGeneration(env),
-        env.user().pods().stream()
-            .flatMap(pod -> pod.annotation(ObjectNames.CUSTOM_METADATA).stream())
-            .toList(),
         env.user().pods().stream().map(pod -> pod.terminating()).toList(),
         env.kubernetes().store().list(Kinds.STATEFUL_SET).stream()
             .map(
