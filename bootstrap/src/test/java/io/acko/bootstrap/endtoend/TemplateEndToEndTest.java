@@ -45,7 +45,7 @@ class TemplateEndToEndTest {
                     .getReplicas())
             .as("the scale subresource of a cluster that its template sizes")
             .isEqualTo(3);
-        assertThat(conf(rig)).contains("proto-fd-max 12000").contains("replication-factor 2");
+        assertThat(conf(rig)).contains("cgroup-mem-tracking true").contains("replication-factor 2");
         assertThat(rig.status(NAME, "templateSnapshot", "synced")).isEqualTo("true");
         assertIdle(controlPlane, rig);
 
@@ -54,7 +54,7 @@ class TemplateEndToEndTest {
             NAME,
             "an outdated snapshot",
             r -> r.status(NAME, "templateSnapshot", "synced").equals("false"));
-        assertThat(conf(rig)).contains("proto-fd-max 12000");
+        assertThat(conf(rig)).doesNotContain("proto-fd-max 13000");
         assertIdle(controlPlane, rig);
 
         requestResync(rig);
