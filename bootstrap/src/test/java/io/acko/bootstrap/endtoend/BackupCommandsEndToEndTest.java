@@ -105,9 +105,9 @@ class BackupCommandsEndToEndTest {
   void badInputCreatesNothing() {
     assertResult("backup missing --to pvc://c", 1, "does not exist");
     assertResult("backup memory-3 --to bucket", 2, "use s3://BUCKET/PREFIX");
-    assertResult("backup memory-3 --to pvc://c --secret s", 2, "only to an s3:// URL");
+    assertResult("backup memory-3 --to pvc://c --secret s", 2, "only to an s3:// or azure:// URL");
     assertResult("backup memory-3 --to pvc://c --timeout soon", 2, "not a positive duration");
-    assertResult("restore memory-3", 2, "exactly one of");
+    assertResult("restore memory-3 --backup a --schedule b", 2, "only one of");
     assertResult("restore memory-3 --backup missing", 1, "give its location with --from");
 
     assertThat(acko("status memory-3").out()).doesNotContain("Pending");

@@ -223,7 +223,7 @@ final class JobScripts {
           for namespace in $NAMESPACES; do
             directory=$DIRECTORY$id/$namespace
             run "back up namespace $namespace" absctl backup -n "$namespace" -d "$directory" \\
-              -h "$NODES" --compact $FORMAT_FLAGS $RATE_FLAGS
+              --compact -h "$NODES" $FORMAT_FLAGS $RATE_FLAGS
             records=$(count records-read) indexes=$(count s-index-read) udfs=$(count udf-read)
             files=$(count files-written)
             bytes=$(count bytes-written)
@@ -377,7 +377,7 @@ final class JobScripts {
           if [ "${BACKUP_ID:-}" = plain ]; then
             read_plain
             selected <plain >counts
-            [ "$(wc -l <counts)" = "$(echo $NAMESPACES | wc -w)" ] || fail BackupNotFound "$URL no longer has all of $NAMESPACES"
+            [ "$(wc -l <counts)" = "$(echo "$NAMESPACES" | wc -w)" ] || fail BackupNotFound "$URL no longer has all of $NAMESPACES"
             : >indexes
             exit
           elif [ -n "${BACKUP_ID:-}" ]; then
@@ -468,7 +468,8 @@ final class JobScripts {
             set -- --no-generation --retry-max-attempts 10 ${SETS:+--set-list "$SETS"}
             if [ "$BACKUP_ID" = plain ]; then
               directory=$DIRECTORY$directory FORMAT_FLAGS="$FORMAT_FLAGS --compress $compression"
-              run "validate namespace $namespace" absctl restore --validate -n "$namespace" -d "${directory:=/}" $FORMAT_FLAGS
+              : "${directory:=/}"
+              run "validate namespace $namespace" absctl restore --validate -n "$namespace" -d "$directory" $FORMAT_FLAGS
               records=$(count records-read) udfs=$(count udf-read)
             else
               directory=$DIRECTORY$BACKUP_ID/$namespace

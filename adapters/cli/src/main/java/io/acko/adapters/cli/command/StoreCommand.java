@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /** A subcommand that works on a backup store, which a URL or a schedule of the cluster names. */
 abstract class StoreCommand extends CliCommand {
-  private static final Pattern URL = Pattern.compile("(s3|azure|pvc)://([^/]+)/*(.*)");
+  private static final Pattern URL = Pattern.compile("(s3|azure|pvc)://([^/]+)/*(.*?)/*");
   private static final Map<String, String> ROOT_FIELDS =
       Map.of("s3", "bucket", "azure", "container", "pvc", "claimName");
   private static final String URL_FORMS =
