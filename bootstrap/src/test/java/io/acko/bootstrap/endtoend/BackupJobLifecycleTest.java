@@ -293,7 +293,13 @@ class BackupJobLifecycleTest {
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             "{\"metadata\":{\"annotations\":{\"acko.io/force-reconcile\":\"true\"}}}");
-    until(() -> resource(key).get().getMetadata().getAnnotations().isEmpty());
+    until(
+        () ->
+            !resource(key)
+                .get()
+                .getMetadata()
+                .getAnnotations()
+                .containsKey("acko.io/force-reconcile"));
   }
 
   private List<Job> jobs() {
