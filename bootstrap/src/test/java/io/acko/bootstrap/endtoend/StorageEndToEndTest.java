@@ -67,12 +67,12 @@ class StorageEndToEndTest {
             OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none());
         PvcStateRecorder states = new PvcStateRecorder(rig)) {
       String local = "deleteLocalStorageOnRestart: true\n    localStorageClasses: [simulated]";
-      rig.applyText(yaml(SIZE, "first", "").replace("cleanupThreads: 2", local));
+      rig.applyText(yaml(SIZE, "first", "").replace("  storage:", "  storage:\n    " + local));
       rig.awaitPhase(NAME, "Completed");
       Map<String, String> before = uids(rig);
 
       try (WriteStream writes = new WriteStream(rig)) {
-        rig.applyText(yaml(SIZE, "second", "").replace("cleanupThreads: 2", local));
+        rig.applyText(yaml(SIZE, "second", "").replace("  storage:", "  storage:\n    " + local));
         awaitRolled(rig, "second");
         writes.assertNothingLost();
       }
@@ -93,7 +93,7 @@ class StorageEndToEndTest {
     try (OperatorFixture rig =
         OperatorFixture.withAcceleratedTiming(controlPlane, PodHooks.none())) {
       String local = "deleteLocalStorageOnRestart: true\n    localStorageClasses: [simulated]";
-      rig.applyText(yaml(SIZE, "first", "").replace("cleanupThreads: 2", local));
+      rig.applyText(yaml(SIZE, "first", "").replace("  storage:", "  storage:\n    " + local));
       rig.awaitPhase(NAME, "Completed");
       Map<String, String> before = uids(rig);
 
@@ -154,7 +154,10 @@ class StorageEndToEndTest {
         .until(
             () ->
                 pods(rig).stream()
-                        .filter(pod -> round.equals(pod.getMetadata().getLabels().get("round")))
+                        .filter(
+                            pod ->
+                                round.equals(
+                                    pod.getSpec().getImagePullSecrets().getFirst().getName()))
                         .count()
                     == SIZE);
     rig.awaitPhase(NAME, "Completed");
@@ -190,7 +193,7 @@ class StorageEndToEndTest {
           .replace("  name: device-3\nspec", "  name: device-3\n  " + annotations + "\nspec")
           .replace(
               "  size: 3\n",
-              "  size: " + size + "\n  podSpec: {imagePullSecrets: [{name: r" + round + "}]}\n");
+              "  size: " + size + "\n  podSpec: {imagePullSecrets: [{name: " + round + "}]}\n");
     } catch (IOException unreadable) {
       throw new AssertionError(unreadable);
     }
