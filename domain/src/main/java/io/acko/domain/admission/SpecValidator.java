@@ -48,7 +48,7 @@ public final class SpecValidator {
     Optional<ValidationInput> before =
         request
             .before()
-            // The correction of an unreadable spec is no update of it.
+            // Correcting an unreadable spec does not count as an update.
             .filter(object -> SpecLimits.violation(object.map("spec")).isEmpty())
             .map(object -> input(request, object, Optional.empty()));
     ValidationInput after = input(request, request.after(), before);

@@ -103,7 +103,7 @@ final class ListBackupsCommand extends StoreCommand {
     new TextWriter(out(), Short.MAX_VALUE).table("", rows);
     return confirm
         .filter(id -> rows.stream().noneMatch(row -> row.containsAll(List.of(id, "Good"))))
-        .map(id -> fail(id + " was not confirmed: it is no backup of this cluster"))
+        .map(id -> fail(id + " was not confirmed: it is not a backup of this cluster"))
         .orElse(0);
   }
 
