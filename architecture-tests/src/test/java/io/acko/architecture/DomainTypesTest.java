@@ -22,7 +22,11 @@ class DomainTypesTest {
 
   /** Builders that live only inside the call that uses them. Their instance fields may change. */
   private static final Set<String> LOCAL_BUILDERS =
-      Set.of("PlanBuilder", "ClusterStatus$Builder", "DisruptionState$Builder");
+      Set.of(
+          "PlanBuilder",
+          "ClusterStatus$Builder",
+          "DisruptionState$Builder",
+          "KubernetesState$Builder");
 
   static ArchRule domainTypesAreValues(Layout layout) {
     return classes()

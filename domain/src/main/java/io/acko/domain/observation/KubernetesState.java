@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * What one reconcile has read from the Kubernetes API, apart from the AerospikeCluster itself.
@@ -48,45 +49,15 @@ public record KubernetesState(
   }
 
   KubernetesState withPods(List<ObservedPod> others) {
-    return new KubernetesState(
-        objects,
-        others,
-        seenUpTo,
-        unserved,
-        hosts,
-        unwatched,
-        preflight,
-        openShift,
-        backups,
-        operatorNamespace);
+    return with(copy -> copy.pods = others);
   }
 
   KubernetesState withUnserved(Set<ObjectKind> kinds) {
-    return new KubernetesState(
-        objects,
-        pods,
-        seenUpTo,
-        kinds,
-        hosts,
-        unwatched,
-        preflight,
-        openShift,
-        backups,
-        operatorNamespace);
+    return with(copy -> copy.unserved = kinds);
   }
 
   KubernetesState withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
-    return new KubernetesState(
-        objects,
-        pods,
-        seenUpTo,
-        unserved,
-        addresses,
-        unwatched,
-        preflight,
-        openShift,
-        backups,
-        operatorNamespace);
+    return with(copy -> copy.hosts = addresses);
   }
 
   KubernetesState withUnwatched(UnwatchedResources read) {
@@ -99,72 +70,59 @@ public record KubernetesState(
                 all.put(ref, object);
               }
             });
-    return new KubernetesState(
-        all,
-        pods,
-        seenUpTo,
-        unserved,
-        hosts,
-        read,
-        preflight,
-        openShift,
-        backups,
-        operatorNamespace);
+    return with(
+        copy -> {
+          copy.objects = all;
+          copy.unwatched = read;
+        });
   }
 
   KubernetesState withOpenShift(boolean value) {
-    return new KubernetesState(
-        objects,
-        pods,
-        seenUpTo,
-        unserved,
-        hosts,
-        unwatched,
-        preflight,
-        value,
-        backups,
-        operatorNamespace);
+    return with(copy -> copy.openShift = value);
   }
 
   KubernetesState withPreflight(ObservedPreflight other) {
-    return new KubernetesState(
-        objects,
-        pods,
-        seenUpTo,
-        unserved,
-        hosts,
-        unwatched,
-        other,
-        openShift,
-        backups,
-        operatorNamespace);
+    return with(copy -> copy.preflight = other);
   }
 
   KubernetesState withBackups(List<BackupResource> others) {
-    return new KubernetesState(
-        objects,
-        pods,
-        seenUpTo,
-        unserved,
-        hosts,
-        unwatched,
-        preflight,
-        openShift,
-        others,
-        operatorNamespace);
+    return with(copy -> copy.backups = others);
   }
 
   KubernetesState withOperatorNamespace(String namespace) {
-    return new KubernetesState(
-        objects,
-        pods,
-        seenUpTo,
-        unserved,
-        hosts,
-        unwatched,
-        preflight,
-        openShift,
-        backups,
-        Optional.of(namespace));
+    return with(copy -> copy.operatorNamespace = Optional.of(namespace));
+  }
+
+  private KubernetesState with(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** A mutable copy of this state. */
+  private final class Builder {
+    private SortedMap<ObjectRef, ObservedObject> objects = objects();
+    private List<ObservedPod> pods = pods();
+    private Set<ObjectKind> unserved = unserved();
+    private SortedMap<String, Reading<KubernetesNodeAddresses>> hosts = hosts();
+    private UnwatchedResources unwatched = unwatched();
+    private ObservedPreflight preflight = preflight();
+    private boolean openShift = openShift();
+    private List<BackupResource> backups = backups();
+    private Optional<String> operatorNamespace = operatorNamespace();
+
+    KubernetesState build() {
+      return new KubernetesState(
+          objects,
+          pods,
+          seenUpTo,
+          unserved,
+          hosts,
+          unwatched,
+          preflight,
+          openShift,
+          backups,
+          operatorNamespace);
+    }
   }
 }
