@@ -1,7 +1,9 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.json.ApiEnum;
+
 /** Why a reconcile failed, as shown in conditions, events and metrics. */
-public enum FailureReason {
+public enum FailureReason implements ApiEnum {
   INVALID_SPEC("InvalidSpec", FailureKind.PERMANENT),
   REJECTED_BY_API_SERVER("RejectedByAPIServer", FailureKind.PERMANENT),
   REJECTED_BY_AEROSPIKE("RejectedByAerospike", FailureKind.PERMANENT),
@@ -47,6 +49,7 @@ public enum FailureReason {
   }
 
   /** Returns the name used in the Kubernetes API. */
+  @Override
   public String text() {
     return text;
   }
@@ -74,11 +77,6 @@ public enum FailureReason {
 
   /** Parses a reason. Returns {@link #UNEXPECTED} for unknown text. */
   public static FailureReason of(String text) {
-    for (FailureReason reason : values()) {
-      if (reason.text.equals(text)) {
-        return reason;
-      }
-    }
-    return UNEXPECTED;
+    return ApiEnum.parse(values(), text).orElse(UNEXPECTED);
   }
 }

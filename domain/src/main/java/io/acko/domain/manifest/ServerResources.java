@@ -14,9 +14,6 @@ final class ServerResources {
   /** Keeps the server responsive beside a busy pod, and lets three pods fit on a small machine. */
   private static final String CPU = "200m";
 
-  /** An idle server with an empty namespace was measured at 220 to 275 MiB. */
-  private static final BigInteger IDLE_MEBIBYTES = BigInteger.valueOf(300);
-
   private ServerResources() {}
 
   static JsonObject of(ObjectNames names, PodSettings pod, ConfFile conf) {
@@ -38,7 +35,7 @@ final class ServerResources {
             .filter(engine -> engine.label().contains("memory"))
             .map(ServerResources::dataBytes)
             .reduce(BigInteger.ZERO, BigInteger::add);
-    return bytes.shiftRight(20).add(IDLE_MEBIBYTES) + "Mi";
+    return bytes.shiftRight(20).add(BigInteger.valueOf(PodSettings.IDLE_SERVER_MEBIBYTES)) + "Mi";
   }
 
   private static BigInteger dataBytes(ConfBlock engine) {

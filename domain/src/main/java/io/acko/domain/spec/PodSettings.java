@@ -39,6 +39,9 @@ public record PodSettings(
     Duration terminationGracePeriod,
     ManagementPolicy podManagementPolicy) {
 
+  /** An idle server with an empty namespace was measured at 220 to 275 MiB. */
+  public static final int IDLE_SERVER_MEBIBYTES = 300;
+
   private static final int DEFAULT_GRACE_SECONDS = 60;
 
   /** The {@code podManagementPolicy} of the StatefulSets. */

@@ -1,10 +1,10 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The condition types of a cluster, in the order in which they are written. */
-public enum ConditionType {
+public enum ConditionType implements ApiEnum {
   DATA_AT_RISK("DataAtRisk"),
   STOP_WRITES("StopWrites"),
   DEGRADED("Degraded"),
@@ -31,11 +31,12 @@ public enum ConditionType {
   }
 
   /** Returns the name used in the Kubernetes API. */
+  @Override
   public String text() {
     return text;
   }
 
   public static Optional<ConditionType> of(String text) {
-    return Stream.of(values()).filter(type -> type.text.equals(text)).findFirst();
+    return ApiEnum.parse(values(), text);
   }
 }

@@ -1,14 +1,14 @@
 package io.acko.domain.status;
 
+import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The table of all problems of a cluster, most urgent first. The condition, the event, the log
  * line, the alert and the entry of {@code acko explain} all derive from a row and its {@link
  * Category}.
  */
-public enum Reason {
+public enum Reason implements ApiEnum {
   RECORDS_MAY_BE_LOST(
       "RecordsMayBeLost",
       Category.DATA_LOSS,
@@ -643,6 +643,7 @@ public enum Reason {
   }
 
   /** Returns the name used in the Kubernetes API. */
+  @Override
   public String text() {
     return text;
   }
@@ -663,6 +664,6 @@ public enum Reason {
 
   /** Parses a reason; empty for one that only another operator version knows. */
   public static Optional<Reason> of(String text) {
-    return Stream.of(values()).filter(reason -> reason.text.equals(text)).findFirst();
+    return ApiEnum.parse(values(), text);
   }
 }

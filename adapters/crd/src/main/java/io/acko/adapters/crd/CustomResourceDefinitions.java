@@ -1,5 +1,6 @@
 package io.acko.adapters.crd;
 
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -30,6 +31,17 @@ public enum CustomResourceDefinitions {
   /** Returns all CRDs. */
   public static List<CustomResourceDefinitions> all() {
     return List.of(values());
+  }
+
+  /** Returns the CRD of a kind. */
+  public static CustomResourceDefinitions of(ValidatedResourceKind kind) {
+    return switch (kind) {
+      case CLUSTER -> CLUSTERS;
+      case TEMPLATE -> TEMPLATES;
+      case BACKUP -> BACKUPS;
+      case RESTORE -> RESTORES;
+      case SCHEDULE -> SCHEDULES;
+    };
   }
 
   /** Returns the CRD's {@code metadata.name}. */

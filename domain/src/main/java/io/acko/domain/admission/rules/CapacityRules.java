@@ -2,6 +2,7 @@ package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.PodSettings;
 import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
@@ -28,8 +29,8 @@ final class CapacityRules {
   /** The primary index, queues and threads rarely need less than 20% of the memory. */
   private static final BigDecimal MAX_DATA_FRACTION = new BigDecimal("0.8");
 
-  /** An idle server with an empty namespace was measured at 220 to 275 MiB. */
-  private static final BigDecimal IDLE_USE = MEBIBYTE.multiply(BigDecimal.valueOf(300));
+  private static final BigDecimal IDLE_USE =
+      MEBIBYTE.multiply(BigDecimal.valueOf(PodSettings.IDLE_SERVER_MEBIBYTES));
 
   static final List<ValidationRule> ALL =
       List.of(

@@ -4,6 +4,7 @@ import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.RemovedParameter;
 import io.acko.domain.spec.BackupKind;
@@ -48,7 +49,8 @@ public final class Explanation {
     List<String> printed = new ArrayList<>();
     for (BackupKind kind : BackupKind.values()) {
       String path = name.replaceFirst("(?i)^" + kind.kind() + "(\\.|$)", "");
-      SchemaFieldList fields = SchemaFieldList.of(definition(kind));
+      SchemaFieldList fields =
+          SchemaFieldList.of(CustomResourceDefinitions.of(ValidatedResourceKind.of(kind)));
       Optional<CrdField> field =
           fields
               .find(path.isEmpty() && !name.isEmpty() ? "spec" : path)
@@ -63,14 +65,6 @@ public final class Explanation {
       }
     }
     return !printed.isEmpty();
-  }
-
-  private static CustomResourceDefinitions definition(BackupKind kind) {
-    return switch (kind) {
-      case BACKUP -> CustomResourceDefinitions.BACKUPS;
-      case RESTORE -> CustomResourceDefinitions.RESTORES;
-      case SCHEDULE -> CustomResourceDefinitions.SCHEDULES;
-    };
   }
 
   private boolean printFields(TextWriter writer, String path) {

@@ -6,6 +6,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -23,8 +24,7 @@ public record ApiPath(String text) {
   }
 
   public static ApiPath of(BackupKey key) {
-    return collection(key.namespace(), BackupKind.API_VERSION, key.kind().plural())
-        .below(key.name());
+    return collection(key.namespace(), key.kind()).below(key.name());
   }
 
   public static ApiPath pod(ClusterKey key, String name) {
@@ -33,6 +33,16 @@ public record ApiPath(String text) {
 
   public static ApiPath collection(String namespace, String apiVersion, String plural) {
     return new ApiPath(root(apiVersion) + "/namespaces/" + encoded(namespace) + "/" + plural);
+  }
+
+  public static ApiPath collection(String namespace, BackupKind kind) {
+    return collection(namespace, BackupKind.API_VERSION, kind.plural());
+  }
+
+  /** Returns the path of the Events about one object. */
+  public static ApiPath events(String namespace, Uid object) {
+    return collection(namespace, "v1", "events")
+        .with("fieldSelector", "involvedObject.uid=" + object.text());
   }
 
   /** Returns the path of a cluster-scoped object. */

@@ -35,9 +35,7 @@ public final class KubernetesClusterReader implements ClusterReader {
 
   @Override
   public Reading<List<Event>> events(ClusterKey key, Uid uid) {
-    ApiPath path =
-        ApiPath.collection(key.namespace(), "v1", "events")
-            .with("fieldSelector", "involvedObject.uid=" + uid.text());
+    ApiPath path = ApiPath.events(key.namespace(), uid);
     Comparator<Event> byTime = Comparator.comparing(event -> event.at().orElse(Instant.EPOCH));
     return reader
         .items(path)

@@ -122,9 +122,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   }
 
   private Reading<List<ObservedEvent>> events(ClusterKey cluster, Uid object) {
-    ApiPath path =
-        ApiPath.collection(cluster.namespace(), "v1", "events")
-            .with("fieldSelector", "involvedObject.uid=" + object.text());
+    ApiPath path = ApiPath.events(cluster.namespace(), object);
     return reader.items(path).map(all -> all.stream().map(ObservedEvent::of).toList());
   }
 

@@ -36,18 +36,17 @@ public final class KubernetesBackupClient implements BackupClient {
             .put("metadata", JsonObject.build().put("name", key.name()).build())
             .put("spec", spec)
             .build();
-    return mapper.write(() -> api.create(path(key.kind(), key.namespace()), object));
+    return mapper.write(() -> api.create(ApiPath.collection(key.namespace(), key.kind()), object));
   }
 
   @Override
   public ReadResult<JsonObject> stored(BackupKey key) {
-    return reader.object(
-        path(key.kind(), key.namespace()).below(key.name()), key.kind().kind() + "s");
+    return reader.object(ApiPath.of(key), key.kind().kind() + "s");
   }
 
   @Override
   public Reading<List<JsonObject>> list(BackupKind kind, ClusterKey cluster) {
-    return switch (reader.listIfInstalled(path(kind, cluster.namespace()))) {
+    return switch (reader.listIfInstalled(ApiPath.collection(cluster.namespace(), kind))) {
       case Reading.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
       case Reading.Known<JsonObject>(JsonObject list) ->
           new Reading.Known<>(
@@ -57,9 +56,5 @@ public final class KubernetesBackupClient implements BackupClient {
                   .map(UncachedReader::stripped)
                   .toList());
     };
-  }
-
-  private static ApiPath path(BackupKind kind, String namespace) {
-    return ApiPath.collection(namespace, BackupKind.API_VERSION, kind.plural());
   }
 }

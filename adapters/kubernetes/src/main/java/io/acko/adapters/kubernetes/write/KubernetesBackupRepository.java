@@ -101,8 +101,7 @@ public final class KubernetesBackupRepository implements BackupRepository {
             .put("spec", spec.document())
             .build();
     ApiPath path =
-        ApiPath.collection(key.namespace(), BackupKind.API_VERSION, key.kind().plural())
-            .with("fieldManager", fieldManager);
+        ApiPath.collection(key.namespace(), key.kind()).with("fieldManager", fieldManager);
     return mapper.write(() -> api.create(path, backup));
   }
 

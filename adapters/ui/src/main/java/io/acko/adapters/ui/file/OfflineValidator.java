@@ -64,8 +64,11 @@ public final class OfflineValidator {
     }
     problems.addAll(result.warnings());
     List<ValidationFinding> stored =
-        before.map(object -> SchemaValidator.of(definition(kind), object)).orElse(List.of());
-    for (ValidationFinding violation : SchemaValidator.of(definition(kind), given.object())) {
+        before
+            .map(object -> SchemaValidator.of(CustomResourceDefinitions.of(kind), object))
+            .orElse(List.of());
+    for (ValidationFinding violation :
+        SchemaValidator.of(CustomResourceDefinitions.of(kind), given.object())) {
       // A warning replaces a violation only if the stored object has that violation too.
       boolean reported =
           problems.stream()
@@ -87,7 +90,7 @@ public final class OfflineValidator {
 
   private AdmissionRequest request(
       ParsedResource given, ValidatedResourceKind kind, Optional<JsonObject> before) {
-    JsonObject object = SchemaDefaults.apply(definition(kind), given.object());
+    JsonObject object = SchemaDefaults.apply(CustomResourceDefinitions.of(kind), given.object());
     AdmissionRequest request =
         AdmissionRequest.of(
             before.isPresent() ? AdmissionOperation.UPDATE : AdmissionOperation.CREATE,
@@ -113,16 +116,6 @@ public final class OfflineValidator {
                 name,
                 SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template).map("spec")));
     return values;
-  }
-
-  private static CustomResourceDefinitions definition(ValidatedResourceKind kind) {
-    return switch (kind) {
-      case CLUSTER -> CustomResourceDefinitions.CLUSTERS;
-      case TEMPLATE -> CustomResourceDefinitions.TEMPLATES;
-      case BACKUP -> CustomResourceDefinitions.BACKUPS;
-      case RESTORE -> CustomResourceDefinitions.RESTORES;
-      case SCHEDULE -> CustomResourceDefinitions.SCHEDULES;
-    };
   }
 
   private static List<ValidationFinding> basics(ParsedResource given) {

@@ -57,10 +57,6 @@ final class Pem {
             .map(found -> new CertifiedKey(certificates, found));
   }
 
-  static String text(X509Certificate certificate) {
-    return written(certificate);
-  }
-
   static String text(List<X509Certificate> certificates) {
     StringBuilder text = new StringBuilder();
     certificates.stream().distinct().map(Pem::written).forEach(text::append);

@@ -35,7 +35,7 @@ class MountedCertificatesTest {
     CertifiedKey leaf = ISSUER.issueServing(authority, NAMES, now);
     Files.writeString(directory.resolve("tls.crt"), Pem.text(leaf.chain()));
     Files.writeString(directory.resolve("tls.key"), Pem.text(leaf.key()));
-    Files.writeString(directory.resolve("ca.crt"), Pem.text(authority.certificate()));
+    Files.writeString(directory.resolve("ca.crt"), Pem.text(List.of(authority.certificate())));
     return leaf;
   }
 

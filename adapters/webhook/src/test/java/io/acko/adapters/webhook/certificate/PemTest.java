@@ -93,7 +93,7 @@ class PemTest {
     CertifiedKey one = selfSigned("EC");
     CertifiedKey other = selfSigned("EC");
     CertifiedKey third = selfSigned("RSA");
-    String certificate = Pem.text(one.certificate());
+    String certificate = Pem.text(List.of(one.certificate()));
     assertThat(Pem.certifiedKey(certificate, Pem.text(other.key()))).isEmpty();
     assertThat(Pem.certifiedKey(certificate, Pem.text(third.key()))).isEmpty();
   }
