@@ -21,10 +21,14 @@ final class RetentionPolicy {
 
   private RetentionPolicy() {}
 
-  /** Returns a value that changes whenever the retention has to be applied again. */
+  /**
+   * Returns a value that changes whenever the store has to be listed again. A manual backup counts
+   * too, because it becomes the one to confirm.
+   */
   static Optional<String> trigger(BackupResource.Schedule schedule, BackupObservation observed) {
     return Stream.concat(
-            SchedulePolicy.backups(schedule, observed)
+            observed
+                .othersOfCluster(BackupResource.Backup.class)
                 .flatMap(backup -> backup.status().backup().stream())
                 .map(BackupSummary::id)
                 .max(Comparator.naturalOrder())

@@ -41,9 +41,8 @@ record SchedulePolicy(
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern("uuuuMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Returns the AerospikeBackups of a schedule, oldest first. */
-  static Stream<BackupResource.Backup> backups(
-      BackupResource.Schedule schedule, BackupObservation observed) {
+  /** Returns the AerospikeBackups of the schedule, oldest first. */
+  private Stream<BackupResource.Backup> backups() {
     return observed
         .othersOfCluster(BackupResource.Backup.class)
         .filter(backup -> !backup.metadata().deleting())
@@ -292,7 +291,7 @@ record SchedulePolicy(
 
   private String howToConfirm(UnconfirmedBackup backup) {
     BackupKey key = schedule.metadata().key();
-    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, and confirm the next backup. If this one has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
+    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup. When acko backup list shows that the newest backup has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
         .formatted(
             backup.describe(),
             schedule.clusterName(),
@@ -317,7 +316,6 @@ record SchedulePolicy(
   }
 
   private Stream<BackupResource.Backup> inPhase(BackupPhase... phases) {
-    return backups(schedule, observed)
-        .filter(backup -> List.of(phases).contains(backup.status().phase()));
+    return backups().filter(backup -> List.of(phases).contains(backup.status().phase()));
   }
 }

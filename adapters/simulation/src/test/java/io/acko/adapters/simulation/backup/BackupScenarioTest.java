@@ -330,6 +330,20 @@ class BackupScenarioTest {
   }
 
   @Test
+  void scheduleOffersToConfirmANewerManualBackup() {
+    BackupFixture fixture = withRecords();
+    ObjectKey schedule = fixture.schedule();
+    fixture.await(() -> !fixture.store.complete().isEmpty());
+    fixture.deleteRecords();
+    fixture.awaitReason(schedule, "BackupUnconfirmed");
+
+    fixture.await(fixture.backup("manual"), BackupPhase.COMPLETED);
+    fixture.engine.run(Duration.ofMinutes(2));
+
+    assertThat(fixture.ready(schedule)).containsPattern("confirm-backup=[0-9TZ]+-manual-");
+  }
+
+  @Test
   void failedRetentionDoesNotStopTheBackups() {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
