@@ -63,8 +63,12 @@ public final class NonPersistentNamespaces {
       BiFunction<NamespaceStorage, NamespaceStorage, Optional<String>> difference) {
     SortedMap<String, String> causes = new TreeMap<>();
     for (Rack rack : before.racks()) {
-      List<NamespaceStorage> next = NamespaceStorage.of(after, successor(after, rack), names);
-      for (NamespaceStorage old : NamespaceStorage.of(before, rack, names)) {
+      List<NamespaceStorage> current = NamespaceStorage.of(before, rack, names);
+      List<NamespaceStorage> next =
+          before.equals(after)
+              ? current
+              : NamespaceStorage.of(after, successor(after, rack), names);
+      for (NamespaceStorage old : current) {
         next.stream()
             .filter(now -> now.name().equals(old.name()))
             .flatMap(now -> difference.apply(old, now).stream())

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.aerospike.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.bouncycastle.crypto.digests.RIPEMD160Digest;
 
 /**
@@ -13,10 +14,25 @@ public final class Digest160 {
   private static final int PARTITION_BITS = 0xfff;
   private static final byte STRING = 3;
 
+  /** Oracles read the same few keys after every change. A slot keeps the last key that used it. */
+  private static final AtomicReferenceArray<Placement> RECENT = new AtomicReferenceArray<>(1 << 14);
+
+  private record Placement(String set, String key, int partition) {}
+
   private Digest160() {}
 
   /** Returns the partition of a string key. The set may be empty. */
   static int partition(String set, String key) {
+    int slot = Math.floorMod(key.hashCode(), RECENT.length());
+    Placement known = RECENT.get(slot);
+    if (known == null || !known.key().equals(key) || !known.set().equals(set)) {
+      known = new Placement(set, key, computePartition(set, key));
+      RECENT.set(slot, known);
+    }
+    return known.partition();
+  }
+
+  private static int computePartition(String set, String key) {
     byte[] name = set.getBytes(UTF_8);
     byte[] text = key.getBytes(UTF_8);
     ByteBuffer message = ByteBuffer.allocate(name.length + text.length + 1);
