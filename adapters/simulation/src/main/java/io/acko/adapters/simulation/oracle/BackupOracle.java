@@ -28,6 +28,10 @@ public final class BackupOracle implements Oracle {
   /** The records from before any loss, until a person confirms a backup. */
   private final Set<String> original = new TreeSet<>();
 
+  /** For each record that the application has deleted, the newest backup at that time. */
+  private final Map<String, String> deletedAfter = new TreeMap<>();
+
+  private final Set<String> seen = new TreeSet<>();
   private final Set<String> copies = new TreeSet<>();
   private String confirmed = "";
 
@@ -42,6 +46,11 @@ public final class BackupOracle implements Oracle {
   public void confirmed(String id) {
     confirmed = id;
     original.retainAll(store.keys(id, NAMESPACE));
+  }
+
+  /** Records that the application has deleted a record. */
+  public void deleted(String key) {
+    deletedAfter.put(key, store.directories().lastKey());
   }
 
   /** Records that a resource is the copy of one that has run. */
@@ -70,7 +79,7 @@ public final class BackupOracle implements Oracle {
 
   private void checkStore() {
     List<String> complete = store.complete();
-    complete.forEach(id -> store.keys(id, NAMESPACE).forEach(key -> backedUp.put(key, id)));
+    complete.stream().filter(seen::add).forEach(this::completed);
     backedUp.entrySet().stream()
         .filter(
             one -> !complete.contains(one.getValue()) && one.getValue().compareTo(confirmed) >= 0)
@@ -80,5 +89,20 @@ public final class BackupOracle implements Oracle {
                 violations.report(
                     this,
                     "the last backup of " + one.getKey() + " was deleted: " + one.getValue()));
+  }
+
+  /** A delete by the application is a loss only as part of a drop by over a third (ADR 0092). */
+  private void completed(String id) {
+    Set<String> keys = store.keys(id, NAMESPACE);
+    keys.forEach(key -> backedUp.put(key, id));
+    deletedAfter.forEach(
+        (key, before) -> {
+          String last = backedUp.getOrDefault(key, id);
+          boolean deletedSince = !last.equals(id) && last.compareTo(before) <= 0;
+          if (deletedSince && 3 * keys.size() >= 2 * store.keys(last, NAMESPACE).size()) {
+            backedUp.remove(key);
+            original.remove(key);
+          }
+        });
   }
 }

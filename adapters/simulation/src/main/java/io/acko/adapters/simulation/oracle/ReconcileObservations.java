@@ -110,14 +110,23 @@ public final class ReconcileObservations implements OperatorListener {
                 || now.plus(longestWait(resource)).isBefore(open.nextTrial())));
   }
 
-  /** Whether the server that opened the breaker is running after all. */
+  /** Whether any server runs the revision that opened the breaker, which proves it valid. */
   private boolean hasRecovered(ClusterResource resource) {
+    List<ObservedPod> pods = view(resource.key()).map(ObservedCluster::pods).orElse(List.of());
     return resource
         .status()
         .problem(Category.BREAKER_OPEN)
         .flatMap(problem -> view(resource.key()).flatMap(one -> one.pod(problem.subject())))
-        .filter(ObservedPod::isServerStarted)
+        .filter(
+            failed ->
+                pods.stream()
+                    .anyMatch(pod -> pod.isServerStarted() && hasSameRevision(pod, failed)))
         .isPresent();
+  }
+
+  private static boolean hasSameRevision(ObservedPod one, ObservedPod other) {
+    return one.revision().configHash().equals(other.revision().configHash())
+        && one.revision().podSpecHash().equals(other.revision().podSpecHash());
   }
 
   /** A reset that an upgrade has scheduled is at most a minute away. */

@@ -155,7 +155,7 @@ final class BackupWorkload {
     switch (Action.valueOf(scheduled.name())) {
       case CRASH_TWO_SERVERS ->
           env.user().pods().stream().limit(2).forEach(pod -> env.kubernetes().crash(pod.key()));
-      case DELETE_RECORDS -> connection().ifPresent(BackupWorkload::deleteRecords);
+      case DELETE_RECORDS -> connection().ifPresent(this::deleteRecords);
       case RECREATE_CLUSTER -> {
         env.user().deleteCluster();
         applyWhenGone();
@@ -189,10 +189,12 @@ final class BackupWorkload {
     }
   }
 
-  /** Only a large drop can be detected, so a cluster that already lacks records is left alone. */
-  private static void deleteRecords(DataPath path) {
-    if (ORIGINAL.stream().allMatch(key -> path.read(key) instanceof DataPath.Read.Found)) {
-      KEYS.forEach(key -> path.delete("", key));
+  /** Deletes all records, a half or a fifth, so that only some drops are sharp. */
+  private void deleteRecords(DataPath path) {
+    int step = List.of(1, 2, 5).get(turns % 3);
+    for (int i = 0; i < KEYS.size(); i += step) {
+      path.delete("", KEYS.get(i));
+      oracle.deleted(KEYS.get(i));
     }
   }
 

@@ -36,6 +36,7 @@ import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
+import io.acko.adapters.simulation.oracle.VolumeSizeOracle;
 import io.acko.adapters.simulation.oracle.WipeOracle;
 import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
 import java.util.ArrayList;
@@ -109,6 +110,7 @@ final class OracleSet {
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
+        new VolumeSizeOracle(store, env.aerospike(), violations),
         new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));
   }

@@ -52,7 +52,8 @@ final class RandomSpecChanges {
     RESTART_ONE,
     CANCEL_RESTART,
     TOGGLE_SECOND_NAMESPACE,
-    ROLL_IN_BATCHES
+    ROLL_IN_BATCHES,
+    EXPAND_STORAGE
   }
 
   RandomSpecChanges(SimulationEnvironment env) {
@@ -114,6 +115,7 @@ final class RandomSpecChanges {
       case LOSE_LEASE -> loseLease(scheduled);
       case RESTART_ALL -> specBuilder.operation("PodRestart", "all-" + turns);
       case RESTART_ONE -> specBuilder.operation("WarmRestart", "one-" + turns, anyPod(scheduled));
+      case EXPAND_STORAGE -> expandStorage(revertDelay(scheduled));
       case CANCEL_RESTART -> specBuilder.withoutOperation();
       case TOGGLE_SECOND_NAMESPACE ->
           specBuilder.namespaces(specBuilder.namespaces().equals(TWO) ? ONE : TWO);
@@ -121,6 +123,13 @@ final class RandomSpecChanges {
           specBuilder.replicationFactor(3).batches(true).pullSecret("t" + turns);
     }
     env.user().applySpec();
+  }
+
+  /** The larger data file does not fit on the old volume. */
+  private void expandStorage(Duration resizeTime) {
+    env.kubernetes().delayVolumesBy(resizeTime);
+    engine.after(resizeTime, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
+    env.user().spec().storageFactor(3);
   }
 
   private int more(ScheduledAction scheduled) {
