@@ -10,7 +10,6 @@ import io.acko.domain.plan.Retry;
 import io.acko.domain.plan.RetrySchedule;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupKey;
-import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.Map;
@@ -48,14 +47,14 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
     this.problems = problems;
   }
 
-  /** Enqueues a resource that was added, changed or deleted, and the schedule of a backup. */
-  public synchronized void changed(BackupResource resource) {
-    BackupKey key = resource.metadata().key();
-    changed(key);
-    if (resource instanceof BackupResource.Backup backup) {
-      backup
-          .scheduleName()
-          .ifPresent(name -> changed(new BackupKey(BackupKind.SCHEDULE, key.namespace(), name)));
+  /**
+   * Enqueues a resource that was added, changed or deleted, and for a backup the schedules of its
+   * cluster.
+   */
+  public void changed(BackupResource resource) {
+    changed(resource.metadata().key());
+    if (resource instanceof BackupResource.Backup) {
+      reconcile.schedulesOf(resource.cluster()).forEach(this::changed);
     }
   }
 

@@ -23,6 +23,7 @@ import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupKey;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,14 @@ public final class ReconcileBackup {
               ? new Finished(Requeue.ON_CHANGE)
               : observe(resource);
     };
+  }
+
+  /** Returns the schedules of a cluster; none before the cache is filled. */
+  public List<BackupKey> schedulesOf(ClusterKey cluster) {
+    return resources.list(cluster.namespace()).known().orElse(List.of()).stream()
+        .filter(one -> one instanceof BackupResource.Schedule && one.cluster().equals(cluster))
+        .map(one -> one.metadata().key())
+        .toList();
   }
 
   /** The nodes are read after the Job, so that a count includes every record that it wrote. */
