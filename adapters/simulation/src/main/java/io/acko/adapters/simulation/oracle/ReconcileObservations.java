@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -90,8 +91,12 @@ public final class ReconcileObservations implements OperatorListener {
     return blocks(resource, now) && blocks(resource.withStatus(latest), now);
   }
 
+  /** A server can answer the operator before its probe passes, which permits an earlier trial. */
   private boolean blocks(ClusterResource resource, Instant now) {
-    return isOpen(resource) && !hasExit(resource, now) && !isOfAFormerBuild(resource);
+    return isOpen(resource)
+        && !hasExit(resource, now)
+        && !hasRecovered(resource, ObservedPod::isServerStarted)
+        && !isOfAFormerBuild(resource);
   }
 
   static boolean isOpen(ClusterResource resource) {
@@ -104,23 +109,21 @@ public final class ReconcileObservations implements OperatorListener {
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
         || resource.retryToken().isPresent()
-        || hasRecovered(resource)
+        || hasRecovered(resource, ObservedPod::isServerReady)
         || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
                 || now.plus(longestWait(resource)).isBefore(open.nextTrial())));
   }
 
   /** Whether any server runs the revision that opened the breaker, which proves it valid. */
-  private boolean hasRecovered(ClusterResource resource) {
+  private boolean hasRecovered(ClusterResource resource, Predicate<ObservedPod> runs) {
     List<ObservedPod> pods = view(resource.key()).map(ObservedCluster::pods).orElse(List.of());
     return resource
         .status()
         .problem(Category.BREAKER_OPEN)
         .flatMap(problem -> view(resource.key()).flatMap(one -> one.pod(problem.subject())))
         .filter(
-            failed ->
-                pods.stream()
-                    .anyMatch(pod -> pod.isServerStarted() && hasSameRevision(pod, failed)))
+            failed -> pods.stream().anyMatch(pod -> runs.test(pod) && hasSameRevision(pod, failed)))
         .isPresent();
   }
 
