@@ -10,7 +10,8 @@
   <name>acko adapter simulation</name>
   <description>A deterministic simulation of Kubernetes and Aerospike, and the acko simulate command</description>
   <properties>
-    <test.jvmArgs>${concurrent.jvmArgs}</test.jvmArgs>
+    <!-- Autodetection registers VirtualThreadExtension. -->
+    <test.jvmArgs>${concurrent.jvmArgs} -Djunit.jupiter.extensions.autodetection.enabled=true</test.jvmArgs>
   </properties>
 
   <dependencies>

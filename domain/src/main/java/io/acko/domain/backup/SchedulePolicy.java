@@ -137,7 +137,8 @@ record SchedulePolicy(
       Optional<String> applied,
       List<BackupId> pending,
       Optional<UnconfirmedBackup> unconfirmed) {
-    boolean active = !schedule.spec().suspend() && BackupPlanner.validate(observed).isEmpty();
+    boolean valid = BackupPlanner.validate(observed).isEmpty();
+    boolean active = valid && !schedule.spec().suspend();
     Optional<Instant> due = active ? due() : Optional.empty();
     Optional<Instant> next = observed.cron().apply(observed.now()).known().filter(_ -> active);
     boolean exists = due.flatMap(time -> observed.backupNamed(backupName(time))).isPresent();
@@ -150,7 +151,7 @@ record SchedulePolicy(
                     && observed.rejection().isEmpty());
     boolean served = exists || created.isPresent();
 
-    JobProgress shown = health(retention, due.isPresent() && !served, next);
+    JobProgress shown = valid ? health(retention, due.isPresent() && !served, next) : retention;
     if (unconfirmed.isPresent()) {
       shown =
           shown.shownAs(
@@ -244,8 +245,7 @@ record SchedulePolicy(
 
   /** Returns the most serious problem, for the conditions. */
   private JobProgress health(JobProgress retention, boolean overdue, Optional<Instant> next) {
-    if (BackupPlanner.validate(observed).isPresent()
-        || retention.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text())) {
+    if (retention.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text())) {
       return retention;
     }
     Optional<Failure> rejected =

@@ -56,6 +56,7 @@ public record PodSpecHashAlias(String foreign, String own) {
         on(set).filter(one -> one.own.equals(found)).map(one -> "," + one.foreign).orElse("");
     return resource
         .desiredAndAppliedSpecs()
+        .filter(spec -> spec.document().at("podSpec", "metadata").isPresent())
         .flatMap(
             spec ->
                 Stream.of(spec.rack(rack.id()).orElse(rack))

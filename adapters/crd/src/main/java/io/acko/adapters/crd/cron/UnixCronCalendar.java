@@ -33,6 +33,8 @@ public final class UnixCronCalendar implements CronCalendar {
           "0 0 * * *",
           "@hourly",
           "0 * * * *");
+  private static final CronParser PARSER =
+      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
   private static final Pattern STEP = Pattern.compile("(\\*|\\w++)(-\\w++)?/(\\d{1,9})");
   private static final int[] FIRST = {0, 0, 1, 1, 0};
   private static final int[] LAST = {59, 23, 31, 12, 6};
@@ -43,9 +45,8 @@ public final class UnixCronCalendar implements CronCalendar {
       return nextMultiple(expression.substring("@every ".length()), after);
     }
     try {
-      CronParser parser =
-          new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
-      return ExecutionTime.forCron(parser.parse(plain(expression.strip())))
+
+      return ExecutionTime.forCron(PARSER.parse(plain(expression.strip())))
           .nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneId.of(timeZone)))
           .map(ZonedDateTime::toInstant)
           .<Reading<Instant>>map(Reading.Known::new)
