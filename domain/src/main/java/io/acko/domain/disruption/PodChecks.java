@@ -6,7 +6,6 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RemovedRacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,7 +132,7 @@ final class PodChecks {
     return context
         .topology()
         .forPod(name)
-        .map(set -> set.rack().orElseGet(() -> RemovedRacks.rack(set.id(), context.observed())))
+        .map(set -> context.observed().resource().rack(set.id()))
         .map(
             rack -> MetadataStorage.of(context.spec(), rack, context.observed().resource().names()))
         .filter(metadata -> metadata.location().isOnPvc())

@@ -59,14 +59,17 @@ public final class PvcManifest {
     PodProfile profile =
         PodProfile.on(observed.object(owner.names().statefulSet(pvc.rack())).orElse(pvc.object()));
     CustomMetadata user = CustomMetadata.NONE;
-    String size = pvc.requested();
+
     if (pvc.volumeIn(owner.spec()).map(Volume::source).orElse(null)
         instanceof VolumeSource.PvcTemplate desired) {
       user = desired.metadata();
-      // The API server accepts a lower request only if it still exceeds the capacity.
-      String floor = pvc.resizeError().isPresent() ? pvc.capacity() : size;
-      size = pvc.isBound() && Quantity.isLarger(desired.size(), floor) ? desired.size() : size;
     }
+    // The API server accepts a lower request only if it still exceeds the capacity.
+    String floor = pvc.resizeError().isPresent() ? pvc.capacity() : pvc.requested();
+    String size =
+        pvc.desiredSize(owner)
+            .filter(desired -> pvc.isBound() && Quantity.isLarger(desired, floor))
+            .orElse(pvc.requested());
     ObjectRef ref = pvc.object().ref();
     JsonObject metadata =
         JsonObject.build()

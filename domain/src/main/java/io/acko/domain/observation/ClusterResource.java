@@ -10,6 +10,7 @@ import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
@@ -113,6 +114,13 @@ public record ClusterResource(
         rawSpec,
         template,
         other);
+  }
+
+  /** Returns the settings of a rack. A removed one has those last applied, or else the defaults. */
+  public Rack rack(int id) {
+    return spec.rack(id)
+        .or(() -> appliedSpec().flatMap(applied -> applied.rack(id)))
+        .orElseGet(() -> Rack.withDefaults(id));
   }
 
   /** Returns the last applied spec. It is parsed only if it differs from the current one. */

@@ -103,7 +103,7 @@ public final class PvcPolicy implements ReconcilePolicy {
   /** Only requests larger volumes, for which {@link VolumeCapacityPolicy} may then wait. */
   public static PolicyResult expand(ReconcileContext context) {
     Stream<Pvc> small =
-        context.pvcs().all().stream().filter(pvc -> pvc.isSmallerThanIn(context.spec()));
+        context.pvcs().all().stream().filter(pvc -> pvc.isTooSmall(context.resource()));
     return PolicyResult.of(keep(context.observed(), small));
   }
 

@@ -1,11 +1,10 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Reason;
 import java.math.BigInteger;
@@ -24,9 +23,9 @@ public final class VolumeCapacityPolicy implements ReconcilePolicy {
             .filter(pvc -> context.topology().forPod(pvc.pod()).isPresent())
             .filter(
                 pvc ->
-                    pvc.isSmallerThanIn(context.spec())
-                        && !pvc.growsAtNextMount(context.spec(), context.now()))
-            .filter(pvc -> getsLargerFiles(context, pvc))
+                    pvc.isTooSmall(context.resource())
+                        && !pvc.growsAtNextMount(context.resource(), context.now()))
+            .filter(pvc -> getsLargerFiles(context.resource(), pvc))
             .map(Pvc::describeSize)
             .toList();
     return small.isEmpty()
@@ -37,19 +36,15 @@ public final class VolumeCapacityPolicy implements ReconcilePolicy {
             Duration.ofMinutes(1));
   }
 
-  private static boolean getsLargerFiles(ReconcileContext context, Pvc pvc) {
-    BigInteger desired = fileBytes(context.spec(), pvc, context.names());
-    return context
-        .resource()
-        .appliedSpec()
-        .filter(applied -> desired.compareTo(fileBytes(applied, pvc, context.names())) > 0)
-        .isPresent();
-  }
-
-  private static BigInteger fileBytes(ClusterSpec spec, Pvc pvc, ObjectNames names) {
-    return spec.rack(pvc.rack()).stream()
-        .flatMap(rack -> NamespaceStorage.of(spec, rack, names).stream())
-        .map(namespace -> namespace.bytesOn(pvc.volume()))
-        .reduce(BigInteger.ZERO, BigInteger::add);
+  private static boolean getsLargerFiles(ClusterResource resource, Pvc pvc) {
+    ObjectNames names = resource.names();
+    BigInteger desired = pvc.fileBytes(resource.spec(), resource.rack(pvc.rack()), names);
+    // A change that was never applied in full may have started servers with smaller files.
+    BigInteger applied =
+        resource
+            .appliedSpec()
+            .flatMap(spec -> spec.rack(pvc.rack()).map(rack -> pvc.fileBytes(spec, rack, names)))
+            .orElse(BigInteger.ZERO);
+    return desired.compareTo(applied) > 0;
   }
 }

@@ -107,8 +107,7 @@ final class ProblemFinder {
 
   private static List<Problem> failedExpansions(ObservedCluster observed) {
     return ClusterPvcs.of(observed).all().stream()
-        .filter(
-            pvc -> pvc.resizeError().isPresent() && pvc.isSmallerThanIn(observed.resource().spec()))
+        .filter(pvc -> pvc.resizeError().isPresent() && pvc.isTooSmall(observed.resource()))
         .map(
             pvc ->
                 new Problem(

@@ -2,6 +2,7 @@ package io.acko.domain.state.storage;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Timestamps;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -10,6 +11,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -79,16 +81,46 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return object.body().text("status", "capacity", "storage").orElse("");
   }
 
-  /** Returns whether it is bound to a volume that is not known to have the size in the spec. */
-  public boolean isSmallerThanIn(ClusterSpec spec) {
-    return isBound() && exceeds(spec, capacity());
+  /** Returns whether it is bound to a volume that is not known to have the size that it needs. */
+  public boolean isTooSmall(ClusterResource owner) {
+    return isBound() && needsMoreThan(owner, capacity());
+  }
+
+  /** Returns the size to request as a Kubernetes quantity; empty if the request should stay. */
+  public Optional<String> desiredSize(ClusterResource owner) {
+    return owner
+                    .spec()
+                    .storageOf(owner.rack(rack))
+                    .pvcVolume(volume)
+                    .map(Volume::source)
+                    .orElse(null)
+                instanceof VolumeSource.PvcTemplate desired
+            && (owner.spec().rack(rack).isPresent() || isTooSmall(owner))
+        ? Optional.of(desired.size())
+        : Optional.empty();
+  }
+
+  /** Returns the total size of the data files that a spec puts on it, with these rack settings. */
+  public BigInteger fileBytes(ClusterSpec spec, Rack settings, ObjectNames names) {
+    return NamespaceStorage.of(spec, settings, names).stream()
+        .map(namespace -> namespace.bytesOn(volume))
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  /** The pods of a removed rack still get the configuration, so its data files must fit. */
+  private boolean needsMoreThan(ClusterResource owner, String size) {
+    Optional<String> needed =
+        owner.spec().rack(rack).isPresent()
+            ? desiredSize(owner)
+            : Optional.of(fileBytes(owner.spec(), owner.rack(rack), owner.names()).toString());
+    return needed.filter(one -> Quantity.isLarger(one, size)).isPresent();
   }
 
   /**
    * Returns whether the volume has the size in the spec, and only its file system has not. The
    * kubelet gets five minutes to resize a mounted one, or to report that it cannot.
    */
-  public boolean growsAtNextMount(ClusterSpec spec, Instant now) {
+  public boolean growsAtNextMount(ClusterResource owner, Instant now) {
     String allocated =
         object.body().text("status", "allocatedResources", "storage").orElse(requested());
     return condition("FileSystemResizePending")
@@ -97,13 +129,7 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
             .filter(now.minus(Duration.ofMinutes(5))::isAfter)
             .isPresent()
         && resizeError().isEmpty()
-        && !exceeds(spec, allocated);
-  }
-
-  private boolean exceeds(ClusterSpec spec, String size) {
-    return volumeIn(spec).map(Volume::source).orElse(null)
-            instanceof VolumeSource.PvcTemplate desired
-        && Quantity.isLarger(desired.size(), size);
+        && !needsMoreThan(owner, allocated);
   }
 
   /** Returns why the storage driver has not expanded the volume (Kubernetes 1.32). */

@@ -19,21 +19,12 @@ public final class RemovedRacks {
     return RackTopology.of(observed).statefulSets().stream()
         .filter(set -> set.rack().isEmpty())
         .filter(set -> set.replicasIncludingHibernated() > 0 && !set.object().terminating())
-        .map(set -> rack(set.id(), observed))
+        .map(set -> observed.resource().rack(set.id()))
         .toList();
   }
 
   /** Returns the racks of the spec, followed by the removed ones. */
   public static List<Rack> withDesired(ObservedCluster observed) {
     return Stream.concat(observed.spec().racks().stream(), of(observed).stream()).toList();
-  }
-
-  /** A rack that was never applied gets the default settings. */
-  public static Rack rack(int id, ObservedCluster observed) {
-    return observed
-        .resource()
-        .appliedSpec()
-        .flatMap(applied -> applied.rack(id))
-        .orElseGet(() -> Rack.withDefaults(id));
   }
 }

@@ -64,6 +64,17 @@ class InPlaceChangeTest {
   }
 
   @Test
+  void largerFileAlsoWaitsForTheVolumesOfARemovedRack() {
+    spec.racks(1);
+    expandSlowly();
+
+    env.kubernetes().delayVolumesBy(Duration.ZERO);
+    env.engine().run(Duration.ofMinutes(30));
+    assertThat(pods()).hasSize(2).doesNotContainAnyElementsOf(first);
+    assertThat(oracles.violations().all()).isEmpty();
+  }
+
+  @Test
   void unfinishedExpansionCanBeReverted() {
     expandSlowly();
 
