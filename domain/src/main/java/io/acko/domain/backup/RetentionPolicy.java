@@ -2,6 +2,7 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.status.BackupPhase;
@@ -22,21 +23,31 @@ final class RetentionPolicy {
   private RetentionPolicy() {}
 
   /**
-   * Returns a value that changes whenever the store has to be listed again. A manual backup counts
-   * too, because it becomes the one to confirm.
+   * Returns a value that changes whenever the store has to be listed again. Any backup of the
+   * cluster in that store counts, because the newest is the one to confirm.
    */
   static Optional<String> trigger(BackupResource.Schedule schedule, BackupObservation observed) {
-    return Stream.concat(
-            observed
-                .othersOfCluster(BackupResource.Backup.class)
-                .flatMap(backup -> backup.status().backup().stream())
-                .map(BackupSummary::id)
-                .max(Comparator.naturalOrder())
-                .stream(),
-            confirmed(schedule).stream())
+    Optional<String> store = schedule.spec().backup().destination().map(BackupDestination::url);
+    Stream<BackupResource.Backup> inStore =
+        observed
+            .othersOfCluster(BackupResource.Backup.class)
+            .filter(
+                backup -> backup.spec().destination().map(BackupDestination::url).equals(store));
+    return Stream.of(
+            newest(SchedulePolicy.backups(schedule, observed)),
+            newest(inStore),
+            confirmed(schedule))
+        .flatMap(Optional::stream)
         .map(id -> id + "/")
         .reduce(String::concat)
         .map(ids -> ids + schedule.metadata().generation());
+  }
+
+  private static Optional<BackupId> newest(Stream<BackupResource.Backup> backups) {
+    return backups
+        .flatMap(backup -> backup.status().backup().stream())
+        .map(BackupSummary::id)
+        .max(Comparator.naturalOrder());
   }
 
   /** Returns the backup that a person has confirmed. */

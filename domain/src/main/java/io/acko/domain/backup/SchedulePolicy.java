@@ -41,8 +41,9 @@ record SchedulePolicy(
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern("uuuuMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Returns the AerospikeBackups of the schedule, oldest first. */
-  private Stream<BackupResource.Backup> backups() {
+  /** Returns the AerospikeBackups of a schedule, oldest first. */
+  static Stream<BackupResource.Backup> backups(
+      BackupResource.Schedule schedule, BackupObservation observed) {
     return observed
         .othersOfCluster(BackupResource.Backup.class)
         .filter(backup -> !backup.metadata().deleting())
@@ -316,6 +317,7 @@ record SchedulePolicy(
   }
 
   private Stream<BackupResource.Backup> inPhase(BackupPhase... phases) {
-    return backups().filter(backup -> List.of(phases).contains(backup.status().phase()));
+    return backups(schedule, observed)
+        .filter(backup -> List.of(phases).contains(backup.status().phase()));
   }
 }
