@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +34,11 @@ public final class ReconcileObservations implements OperatorListener {
 
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
   private final List<String> formerBuilds = new ArrayList<>();
+
+  /**
+   * The pods with the responses of their servers, which can be ready before their probes say so.
+   */
+  private final Map<ClusterKey, List<ObservedPod>> polledPods = new TreeMap<>();
 
   /** For a stored breaker, the result of its last trial if the status write did not succeed. */
   private final SortedMap<CircuitBreaker, CircuitBreaker> unsaved =
@@ -53,9 +57,13 @@ public final class ReconcileObservations implements OperatorListener {
       unsavedInThisReconcile.clear();
       if (observed instanceof ReadResult.Found(var cluster)) {
         shown.put(key, cluster);
+        polledPods.put(key, cluster.pods());
       } else {
         shown.remove(key);
       }
+    }
+    if (response instanceof IoResponse.NodesRead(var nodes)) {
+      view(key).ifPresent(cluster -> polledPods.put(key, cluster.withNodes(nodes).pods()));
     }
     if (call instanceof IoRequest.UpdateStatus update
         && response instanceof IoResponse.Executed(var outcome)
@@ -91,12 +99,8 @@ public final class ReconcileObservations implements OperatorListener {
     return blocks(resource, now) && blocks(resource.withStatus(latest), now);
   }
 
-  /** A server can answer the operator before its probe passes, which permits an earlier trial. */
   private boolean blocks(ClusterResource resource, Instant now) {
-    return isOpen(resource)
-        && !hasExit(resource, now)
-        && !hasRecovered(resource, ObservedPod::isServerStarted)
-        && !isOfAFormerBuild(resource);
+    return isOpen(resource) && !hasExit(resource, now) && !isOfAFormerBuild(resource);
   }
 
   static boolean isOpen(ClusterResource resource) {
@@ -109,21 +113,22 @@ public final class ReconcileObservations implements OperatorListener {
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
         || resource.retryToken().isPresent()
-        || hasRecovered(resource, ObservedPod::isServerReady)
+        || hasRecovered(resource)
         || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
                 || now.plus(longestWait(resource)).isBefore(open.nextTrial())));
   }
 
   /** Whether any server runs the revision that opened the breaker, which proves it valid. */
-  private boolean hasRecovered(ClusterResource resource, Predicate<ObservedPod> runs) {
-    List<ObservedPod> pods = view(resource.key()).map(ObservedCluster::pods).orElse(List.of());
+  private boolean hasRecovered(ClusterResource resource) {
+    List<ObservedPod> pods = polledPods.getOrDefault(resource.key(), List.of());
     return resource
         .status()
         .problem(Category.BREAKER_OPEN)
         .flatMap(problem -> view(resource.key()).flatMap(one -> one.pod(problem.subject())))
         .filter(
-            failed -> pods.stream().anyMatch(pod -> runs.test(pod) && hasSameRevision(pod, failed)))
+            failed ->
+                pods.stream().anyMatch(pod -> pod.isServerReady() && hasSameRevision(pod, failed)))
         .isPresent();
   }
 

@@ -3,8 +3,8 @@ package io.acko.adapters.simulation.aerospike.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.bouncycastle.crypto.digests.RIPEMD160Digest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes RIPEMD-160 record digests. The partition is the low twelve bits of the first two bytes,
@@ -14,8 +14,11 @@ public final class Digest160 {
   private static final int PARTITION_BITS = 0xfff;
   private static final byte STRING = 3;
 
-  /** Oracles read the same few keys after every change. A slot keeps the last key that used it. */
-  private static final AtomicReferenceArray<Placement> RECENT = new AtomicReferenceArray<>(1 << 14);
+  /**
+   * Oracles read the same few keys after every change. A slot keeps the last key that used it. The
+   * entries are immutable, so concurrent runs need no lock.
+   */
+  private static final @Nullable Placement[] RECENT = new Placement[1 << 14];
 
   private record Placement(String set, String key, int partition) {}
 
@@ -23,11 +26,11 @@ public final class Digest160 {
 
   /** Returns the partition of a string key. The set may be empty. */
   static int partition(String set, String key) {
-    int slot = Math.floorMod(key.hashCode(), RECENT.length());
-    Placement known = RECENT.get(slot);
+    int slot = Math.floorMod(key.hashCode(), RECENT.length);
+    Placement known = RECENT[slot];
     if (known == null || !known.key().equals(key) || !known.set().equals(set)) {
       known = new Placement(set, key, computePartition(set, key));
-      RECENT.set(slot, known);
+      RECENT[slot] = known;
     }
     return known.partition();
   }
