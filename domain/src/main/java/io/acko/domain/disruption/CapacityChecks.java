@@ -295,22 +295,11 @@ public final class CapacityChecks {
    * Checks stop-writes-avail-pct, assuming that added data takes the same amount of free blocks.
    */
   private static boolean isAboveAvailableLimit(ObservedStorageUsage one, double share) {
-    return one.availablePercentLimit()
-        .flatMap(
-            least ->
-                one.availablePercent()
-                    .flatMap(
-                        free ->
-                            one.totalBytes()
-                                .flatMap(
-                                    total ->
-                                        one.usedBytes()
-                                            .map(
-                                                used ->
-                                                    least == 0
-                                                        || free - (share - used) * PERCENT / total
-                                                            >= least))))
-        .is(true);
+    return one.availablePercentLimit() instanceof Reading.Known(Integer least)
+        && one.availablePercent() instanceof Reading.Known(Integer free)
+        && one.totalBytes() instanceof Reading.Known(Long total)
+        && one.usedBytes() instanceof Reading.Known(Long used)
+        && (least == 0 || free - (share - used) * PERCENT / total >= least);
   }
 
   /** An unknown memory limit could trigger stop-writes. */

@@ -25,7 +25,7 @@ final class EphemeralStorageCheck {
   static List<String> volumesWithData(ClusterResource resource, Rack rack) {
     return resource
         .desiredAndAppliedSpecs()
-        .map(spec -> NamespaceStorage.of(spec, spec.rack(rack.id()).orElse(rack), resource.names()))
+        .map(spec -> NamespaceStorage.of(spec, spec.rackOr(rack), resource.names()))
         .flatMap(List::stream)
         .flatMap(namespace -> namespace.files().stream())
         .filter(file -> file.medium() == StorageLocation.Medium.EMPTY_DIR)

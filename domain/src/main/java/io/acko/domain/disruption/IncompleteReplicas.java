@@ -42,20 +42,15 @@ final class IncompleteReplicas {
   static List<String> check(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     for (String name : NamespaceHealthChecks.names(context)) {
-      evidence(context, name)
-          .flatMap(
-              evidence ->
-                  remedy(context, name)
-                      .map(
-                          remedy ->
-                              "namespace %s %s, so some writes may be only on %s, which would not keep them; %s or, %s"
-                                  .formatted(
-                                      name,
-                                      evidence,
-                                      String.join(", ", context.targets()),
-                                      remedy,
-                                      context.dataLossOverride().hint(List.of(name)))))
-          .ifPresent(failures::add);
+      Optional<String> evidence = evidence(context, name);
+      Optional<String> remedy = evidence.flatMap(_ -> remedy(context, name));
+      if (remedy.isPresent()) {
+        String targets = String.join(", ", context.targets());
+        String hint = context.dataLossOverride().hint(List.of(name));
+        failures.add(
+            "namespace %s %s, so some writes may be only on %s, which would not keep them; %s or, %s"
+                .formatted(name, evidence.orElseThrow(), targets, remedy.get(), hint));
+      }
     }
     return failures;
   }

@@ -52,26 +52,17 @@ final class MembershipChecks {
 
   static List<String> size(SafetyContext context) {
     List<String> failures = new ArrayList<>();
-    String expected = "has a cluster size other than " + context.members().size();
+    int expected = context.members().size();
     for (String member : context.members()) {
-      context
-          .node(member)
-          .known()
-          .map(node -> node.membership().size())
-          .flatMap(
-              size ->
-                  violation(
-                      size,
-                      context.sizes()::contains,
-                      size.known()
-                          .map(
-                              seen ->
-                                  "reports cluster size "
-                                      + seen
-                                      + " instead of "
-                                      + context.members().size())
-                          .orElse(expected)))
-          .ifPresent(text -> failures.add(member + " " + text));
+      if (context.node(member) instanceof Reading.Known(var node)) {
+        Reading<Integer> size = node.membership().size();
+        String wrong =
+            size.known()
+                .map(seen -> "reports cluster size " + seen + " instead of " + expected)
+                .orElse("has a cluster size other than " + expected);
+        violation(size, context.sizes()::contains, wrong)
+            .ifPresent(text -> failures.add(member + " " + text));
+      }
     }
     return failures.isEmpty()
         ? failures

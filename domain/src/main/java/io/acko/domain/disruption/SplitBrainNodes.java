@@ -4,6 +4,7 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,24 +35,20 @@ final class SplitBrainNodes {
   /** Records that clients wrote to such a node, as in a network partition, exist nowhere else. */
   static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
     ObservedCluster observed = context.observed();
-    return context.targets().stream()
-        .filter(pod -> context.facts(pod).membership() == PodFacts.Membership.ISOLATED)
-        .flatMap(
-            pod ->
-                NonPersistentNamespaces.namespaces(context.spec(), observed.resource().names())
-                    .stream()
-                    .filter(
-                        name ->
-                            !context.dataLossOverride().covers(name)
-                                && !isEmpty(observed, pod, name))
-                    .map(
-                        name ->
-                            pod
-                                + " formed a separate cluster and may hold records of namespace "
-                                + name
-                                + " that no other node has; restore its connection to the other pods or, "
-                                + context.dataLossOverride().hint(List.of(name))))
-        .toList();
+    List<String> failures = new ArrayList<>();
+    for (String pod : context.targets()) {
+      if (context.facts(pod).membership() != PodFacts.Membership.ISOLATED) {
+        continue;
+      }
+      for (String name : NonPersistentNamespaces.namespaces(context.spec(), observed.names())) {
+        if (!context.dataLossOverride().covers(name) && !isEmpty(observed, pod, name)) {
+          failures.add(
+              "%s formed a separate cluster and may hold records of namespace %s that no other node has; restore its connection to the other pods or, %s"
+                  .formatted(pod, name, context.dataLossOverride().hint(List.of(name))));
+        }
+      }
+    }
+    return failures;
   }
 
   private static boolean isEmpty(ObservedCluster observed, String pod, String name) {

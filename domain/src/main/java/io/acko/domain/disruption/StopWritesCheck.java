@@ -2,6 +2,7 @@ package io.acko.domain.disruption;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -40,10 +41,10 @@ final class StopWritesCheck {
      * migrations added to memory. {@link CapacityChecks} covers the storage limits.
      */
     boolean isFull() {
-      int limit = storage().systemMemoryPercentLimit().known().orElse(0);
+
       return namespace.isFull()
           || storage().indexesPercent() >= 100
-          || info.host().freeMemoryPercent().map(free -> limit > 0 && 100 - free > limit).is(true);
+          || storage().memoryHeadroom(info.host().freeMemoryPercent()) < 0;
     }
 
     boolean isOutOfBlocks() {
@@ -86,18 +87,10 @@ final class StopWritesCheck {
   private static List<Node> nodes(SafetyContext context) {
     List<Node> nodes = new ArrayList<>();
     for (String pod : context.members()) {
-      context
-          .node(pod)
-          .known()
-          .ifPresent(
-              info ->
-                  info.namespaces()
-                      .known()
-                      .ifPresent(
-                          all ->
-                              all.forEach(
-                                  (name, namespace) ->
-                                      nodes.add(new Node(pod, name, info, namespace)))));
+      if (context.node(pod) instanceof Reading.Known(var info)
+          && info.namespaces() instanceof Reading.Known(var all)) {
+        all.forEach((name, namespace) -> nodes.add(new Node(pod, name, info, namespace)));
+      }
     }
     return nodes;
   }
@@ -172,32 +165,13 @@ final class StopWritesCheck {
   }
 
   private static boolean addsMemory(SafetyContext context, Node node) {
+    JsonObject desired = context.spec().document();
+    JsonObject applied = context.observed().status().appliedSpec().orElse(desired);
     return lacksMemory(node)
-        && context
-            .observed()
-            .resource()
-            .status()
-            .appliedSpec()
-            .filter(
-                applied ->
-                    MEMORY_FIELDS.stream()
-                        .anyMatch(
-                            field ->
-                                !field
-                                    .apply(applied)
-                                    .equals(field.apply(context.spec().document()))))
-            .isPresent();
+        && MEMORY_FIELDS.stream().anyMatch(one -> !one.apply(applied).equals(one.apply(desired)));
   }
 
   private static boolean lacksMemory(Node node) {
-    return node.storage()
-        .systemMemoryPercentLimit()
-        .flatMap(
-            limit ->
-                node.info()
-                    .host()
-                    .freeMemoryPercent()
-                    .map(free -> limit > 0 && 100 - free >= limit))
-        .is(true);
+    return node.storage().memoryHeadroom(node.info().host().freeMemoryPercent()) <= 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.json.JsonPrinter;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.regex.Matcher;
@@ -41,8 +42,6 @@ public record RuleDescriptor(
   /** An argument can be a whole document, but the message must fit into a status. */
   private static String abbreviate(Object argument) {
     String line = String.valueOf(argument).replaceAll("\\p{Cntrl}", " ");
-    return line.codePointCount(0, line.length()) <= MAX_ARGUMENT_LENGTH
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, MAX_ARGUMENT_LENGTH)) + "...";
+    return JsonPrinter.abbreviate(line, MAX_ARGUMENT_LENGTH);
   }
 }

@@ -91,4 +91,11 @@ public final class JsonPrinter {
       default -> String.format("\\u%04x", (int) c);
     };
   }
+
+  /** Shortens a text for a message to at most {@code max} code points, including an ellipsis. */
+  public static String abbreviate(String text, int max) {
+    return text.codePointCount(0, text.length()) <= max
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
+  }
 }

@@ -74,4 +74,10 @@ public record ObservedStorageUsage(
     int byAvailable = 100 - availablePercentLimit.known().orElse(0);
     return Math.clamp(byBlocks, 0, Math.min(byUsed, byAvailable));
   }
+
+  /** Returns the percentage points left until stop-writes-sys-memory-pct; 100 if off or unknown. */
+  public int memoryHeadroom(Reading<Integer> freePercent) {
+    int limit = systemMemoryPercentLimit().known().orElse(0);
+    return limit > 0 ? freePercent.known().map(free -> limit - (100 - free)).orElse(100) : 100;
+  }
 }

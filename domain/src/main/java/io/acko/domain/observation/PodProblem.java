@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -188,7 +189,6 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
   }
 
   private static String shorten(String text) {
-    String line = text.strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
-    return line.length() <= MAX_DETAIL ? line : line.substring(0, MAX_DETAIL - 1) + "…";
+    return JsonPrinter.abbreviate(text.strip().replaceAll("[\\s\\p{Cntrl}]+", " "), MAX_DETAIL);
   }
 }

@@ -159,4 +159,9 @@ public record ClusterSpec(
         .map(window -> window.opensAfter(time))
         .min(Instant::compareTo);
   }
+
+  /** Returns this spec's settings for a rack of another spec, or that rack if it has none. */
+  public Rack rackOr(Rack other) {
+    return rack(other.id()).orElse(other);
+  }
 }

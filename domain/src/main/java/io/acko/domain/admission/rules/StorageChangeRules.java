@@ -5,7 +5,6 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.storage.NamespaceStorage;
-import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.StorageLocation;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +82,7 @@ final class StorageChangeRules {
     }
 
     Rack successor() {
-      return NonPersistentNamespaces.successor(after.cluster(), rack);
+      return after.cluster().rackOr(rack);
     }
 
     /** Returns the new storage of a namespace, unless it was removed. */

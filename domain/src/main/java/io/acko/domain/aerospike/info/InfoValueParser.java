@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -107,6 +108,6 @@ final class InfoValueParser {
 
   /** Truncates a text for a message. */
   static String abbreviate(String text) {
-    return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
+    return JsonPrinter.abbreviate(text, MAX_SHOWN_LENGTH);
   }
 }

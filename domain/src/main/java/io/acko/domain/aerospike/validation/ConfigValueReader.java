@@ -12,6 +12,7 @@ import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
@@ -148,9 +149,7 @@ record ConfigValueReader(ParameterTable table, List<ValidationFinding> findings)
   }
 
   private static String shortened(String text) {
-    return text.codePointCount(0, text.length()) <= MAX_SHOWN_LENGTH
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_LENGTH)) + "...";
+    return JsonPrinter.abbreviate(text, MAX_SHOWN_LENGTH);
   }
 
   /** Returns whether the server knows a parameter or section, and reports it if not. */

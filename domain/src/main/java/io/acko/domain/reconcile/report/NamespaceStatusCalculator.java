@@ -207,14 +207,9 @@ public final class NamespaceStatusCalculator {
     if (storage.indexesPercent() >= 100) {
       return Optional.of(Reason.INDEXES_MEMORY_BUDGET);
     }
-    return storage
-        .systemMemoryPercentLimit()
-        .flatMap(
-            limit ->
-                node.info().host().freeMemoryPercent().map(free -> limit > 0 && 100 - free > limit))
-        .known()
-        .filter(breached -> breached)
-        .map(_ -> Reason.SYSTEM_MEMORY);
+    return storage.memoryHeadroom(node.info().host().freeMemoryPercent()) < 0
+        ? Optional.of(Reason.SYSTEM_MEMORY)
+        : Optional.empty();
   }
 
   private boolean hasAllNodes() {

@@ -73,7 +73,7 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
     if (applied.isEmpty()) {
       return Stream.empty();
     }
-    Rack before = applied.get().rack(rack.id()).orElse(rack);
+    Rack before = applied.get().rackOr(rack);
     return Stream.of(
             ServerConfig.of(applied.get(), before),
             ServerConfig.of(resource.status().aerospikeConfig(), before),

@@ -63,7 +63,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
       if (set.rack().isPresent()) {
         Rack rack = set.rack().get();
-        String from = ServerConfig.of(applied, applied.rack(rack.id()).orElse(rack)).hash();
+        String from = ServerConfig.of(applied, applied.rackOr(rack)).hash();
         String to = ServerConfig.of(observed.spec(), rack).hash();
         if (!from.equals(to)) {
           request.append(set.id()).append(from).append(to);
@@ -116,7 +116,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       return List.of();
     }
     ServerConfig desired = ServerConfig.of(observed.spec(), rack);
-    String before = ServerConfig.of(applied, applied.rack(rack.id()).orElse(rack)).hash();
+    String before = ServerConfig.of(applied, applied.rackOr(rack)).hash();
     List<DynamicSetting> limits =
         Stream.of(
                 limit(desired, "migrate-threads", 1), limit(desired, "migrate-max-num-incoming", 4))

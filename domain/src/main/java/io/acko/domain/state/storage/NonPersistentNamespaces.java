@@ -65,9 +65,7 @@ public final class NonPersistentNamespaces {
     for (Rack rack : before.racks()) {
       List<NamespaceStorage> current = NamespaceStorage.of(before, rack, names);
       List<NamespaceStorage> next =
-          before.equals(after)
-              ? current
-              : NamespaceStorage.of(after, successor(after, rack), names);
+          before.equals(after) ? current : NamespaceStorage.of(after, after.rackOr(rack), names);
       for (NamespaceStorage old : current) {
         next.stream()
             .filter(now -> now.name().equals(old.name()))
@@ -76,10 +74,5 @@ public final class NonPersistentNamespaces {
       }
     }
     return Collections.unmodifiableSortedMap(causes);
-  }
-
-  /** Returns the settings that a rack's pods get under a later spec, which may have removed it. */
-  public static Rack successor(ClusterSpec after, Rack rack) {
-    return after.rack(rack.id()).orElse(rack);
   }
 }

@@ -222,20 +222,18 @@ public final class PendingPods {
 
   /** Returns each pod that is not ready, with the step that it has reached. */
   public List<String> progress() {
-    return topology.statefulSets().stream()
-        .flatMap(
-            set ->
-                set.pods().stream()
-                    .filter(name -> observed.pod(name).filter(PendingPods::isReady).isEmpty())
-                    .map(
-                        name ->
-                            name
-                                + " "
-                                + observed
-                                    .pod(name)
-                                    .map(pod -> step(set, pod))
-                                    .orElseGet(() -> awaitedCreation(set, name))))
-        .toList();
+    List<String> steps = new ArrayList<>();
+    for (RackStatefulSet set : topology.statefulSets()) {
+      for (String name : set.pods()) {
+        Optional<ObservedPod> pod = observed.pod(name);
+        if (pod.isEmpty()) {
+          steps.add(name + " " + awaitedCreation(set, name));
+        } else if (!isReady(pod.get())) {
+          steps.add(name + " " + step(set, pod.get()));
+        }
+      }
+    }
+    return steps;
   }
 
   private String awaitedCreation(RackStatefulSet set, String name) {

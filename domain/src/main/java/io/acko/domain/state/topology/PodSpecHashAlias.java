@@ -8,7 +8,6 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Declares the pod spec hashes of ACKO or an earlier version equal to this operator's hash.
@@ -57,12 +56,10 @@ public record PodSpecHashAlias(String foreign, String own) {
     return resource
         .desiredAndAppliedSpecs()
         .filter(spec -> spec.document().at("podSpec", "metadata").isPresent())
-        .flatMap(
-            spec ->
-                Stream.of(spec.rack(rack.id()).orElse(rack))
-                    .filter(one -> PodSpecHash.digestWithMetadata(spec, one).equals(found))
-                    .map(one -> new PodSpecHashAlias(found + older, PodSpecHash.digest(spec, one))))
-        .filter(alias -> !alias.own.equals(found))
+        .filter(spec -> PodSpecHash.digestWithMetadata(spec, spec.rackOr(rack)).equals(found))
+        .map(spec -> PodSpecHash.digest(spec, spec.rackOr(rack)))
+        .filter(own -> !own.equals(found))
+        .map(own -> new PodSpecHashAlias(found + older, own))
         .findFirst();
   }
 
@@ -75,7 +72,7 @@ public record PodSpecHashAlias(String foreign, String own) {
     boolean isSpecUnchanged =
         resource
             .appliedSpec()
-            .map(applied -> PodSpecHash.digest(applied, applied.rack(rack.id()).orElse(rack)))
+            .map(applied -> PodSpecHash.digest(applied, applied.rackOr(rack)))
             .filter(last -> !last.equals(own))
             .isEmpty();
     return !isSpecUnchanged

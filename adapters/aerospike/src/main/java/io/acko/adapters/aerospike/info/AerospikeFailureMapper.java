@@ -1,6 +1,7 @@
 package io.acko.adapters.aerospike.info;
 
 import com.aerospike.client.AerospikeException;
+import io.acko.domain.json.JsonPrinter;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -39,10 +40,8 @@ final class AerospikeFailureMapper {
 
   private static String text(Throwable thrown) {
     String message = thrown.getMessage();
-    return message == null ? thrown.getClass().getSimpleName() : shortened(message);
-  }
-
-  private static String shortened(String text) {
-    return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
+    return message == null
+        ? thrown.getClass().getSimpleName()
+        : JsonPrinter.abbreviate(message, MAX_LENGTH);
   }
 }

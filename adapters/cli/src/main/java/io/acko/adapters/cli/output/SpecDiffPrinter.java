@@ -112,7 +112,6 @@ final class SpecDiffPrinter {
   }
 
   private static String shown(JsonValue value) {
-    String text = JsonPrinter.display(value);
-    return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH - 1) + "…";
+    return JsonPrinter.abbreviate(JsonPrinter.display(value), MAX_VALUE_LENGTH);
   }
 }

@@ -5,6 +5,7 @@ import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
@@ -90,9 +91,7 @@ final class ValueValidator {
     return value
         .asText()
         .map(text -> value instanceof JsonString ? "'" + text + "'" : text)
-        .map(
-            text ->
-                text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : text)
+        .map(text -> JsonPrinter.abbreviate(text, MAX_VALUE_LENGTH))
         .orElse("set");
   }
 

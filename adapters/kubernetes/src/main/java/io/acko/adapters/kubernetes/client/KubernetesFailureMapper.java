@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.client;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.StepOutcome;
 import java.io.IOException;
@@ -215,8 +216,6 @@ public final class KubernetesFailureMapper {
   }
 
   private static String truncate(String message) {
-    return message.length() <= MAX_MESSAGE_LENGTH
-        ? message
-        : message.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
+    return JsonPrinter.abbreviate(message, MAX_MESSAGE_LENGTH);
   }
 }
