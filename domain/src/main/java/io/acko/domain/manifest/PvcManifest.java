@@ -67,7 +67,7 @@ public final class PvcManifest {
     // The API server accepts a lower request only if it still exceeds the capacity.
     String floor = pvc.resizeError().isPresent() ? pvc.capacity() : pvc.requested();
     String size =
-        pvc.desiredSize(owner)
+        pvc.desiredSize(observed)
             .filter(desired -> pvc.isBound() && Quantity.isLarger(desired, floor))
             .orElse(pvc.requested());
     ObjectRef ref = pvc.object().ref();

@@ -73,7 +73,10 @@ final class ReconcilePipeline {
     ACTIVE,
     /** All pods are stopped or are being stopped, so no policy may wait for an Aerospike node. */
     HIBERNATED,
-    /** The breaker is open, the spec is paused, or deletion protection holds up a deletion. */
+    /**
+     * The breaker is open, the spec is paused, or deletion protection holds up a deletion. Also
+     * after a rejected dry run, and during a backoff whose failed writes are unknown.
+     */
     SUSPENDED,
     /** The resource has a deletion timestamp, and its deletion proceeds. */
     DELETING
@@ -95,6 +98,7 @@ final class ReconcilePipeline {
         validate(plan);
         plan.addProtective(DISRUPTION_BUDGET);
         SPEC_GUARDS.forEach(plan::add);
+        expandVolumes(plan);
         converge(plan);
         plan.add(HIBERNATION, ALL_WRITES);
       }
@@ -137,12 +141,16 @@ final class ReconcilePipeline {
     PREFLIGHT.forEach(plan::add);
     // A pod that cannot join would block a new replication factor and every disruption.
     plan.add(new SurplusPodPolicy(), FINALIZER, PDB, FENCE);
-    plan.addIndependent(PvcPolicy::expand);
-    plan.add(VOLUME_CAPACITY);
+    expandVolumes(plan);
     // The remaining node must keep both replicas' records until the other one has left.
     plan.add(new SingleNodeScaleDownPolicy(), FINALIZER, PDB, FENCE);
     // Running nodes must have a new replication factor before any node starts with it.
     plan.add(new ReplicationFactorPolicy(), PDB, FENCE);
+  }
+
+  private static void expandVolumes(PlanBuilder plan) {
+    plan.addIndependent(PvcPolicy::expand);
+    plan.add(VOLUME_CAPACITY);
   }
 
   /** Writes the Kubernetes objects. This stops no pod. */

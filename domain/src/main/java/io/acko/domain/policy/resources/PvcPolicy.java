@@ -41,7 +41,9 @@ public final class PvcPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     ClusterPvcs pvcs = context.pvcs();
     RackTopology topology = context.topology();
-    List<WriteStep> kept = keep(context.observed(), pvcs.all().stream());
+    List<WriteStep> kept =
+        keep(
+            context.observed(), pvcs.all().stream().filter(pvc -> hasPod(context.observed(), pvc)));
     List<Pvc> left =
         pvcs.all().stream().filter(pvc -> isAbandoned(context, topology, pvc)).toList();
     List<WriteStep> discarded = discard(context, topology);
@@ -103,12 +105,16 @@ public final class PvcPolicy implements ReconcilePolicy {
   /** Only requests larger volumes, for which {@link VolumeCapacityPolicy} may then wait. */
   public static PolicyResult expand(ReconcileContext context) {
     Stream<Pvc> small =
-        context.pvcs().all().stream().filter(pvc -> pvc.isTooSmall(context.resource()));
+        context.pvcs().all().stream()
+            .filter(pvc -> pvc.isTooSmall(context.observed()))
+            // The write adds the cluster's label, which a PVC may get only when a pod uses it.
+            .filter(
+                pvc -> hasPod(context.observed(), pvc) || pvc.isMarkedBy(context.resource().uid()));
     return PolicyResult.of(keep(context.observed(), small));
   }
 
   private static List<WriteStep> keep(ObservedCluster observed, Stream<Pvc> pvcs) {
-    return pvcs.filter(pvc -> hasPod(observed, pvc) && !pvc.object().terminating())
+    return pvcs.filter(pvc -> !pvc.object().terminating())
         .flatMap(pvc -> keep(observed, pvc).stream())
         .toList();
   }

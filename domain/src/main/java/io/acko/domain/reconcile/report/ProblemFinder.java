@@ -107,7 +107,7 @@ final class ProblemFinder {
 
   private static List<Problem> failedExpansions(ObservedCluster observed) {
     return ClusterPvcs.of(observed).all().stream()
-        .filter(pvc -> pvc.resizeError().isPresent() && pvc.isTooSmall(observed.resource()))
+        .filter(pvc -> pvc.resizeError().isPresent() && pvc.isTooSmall(observed))
         .map(
             pvc ->
                 new Problem(

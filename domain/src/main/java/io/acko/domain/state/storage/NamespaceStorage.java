@@ -1,7 +1,13 @@
 package io.acko.domain.state.storage;
 
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -75,6 +81,33 @@ public record NamespaceStorage(
             .flatMap(file -> storage.pvcVolume(file.volume()).stream())
             .anyMatch(volume -> isLocal(volume.source(), spec.storage())),
         namespace.number("indexes-memory-budget").filter(bytes -> bytes.signum() > 0));
+  }
+
+  /**
+   * Returns only the files and their size with which a pod of the rack would start now; empty if
+   * its ConfigMap is missing or cannot be parsed.
+   */
+  static List<NamespaceStorage> inConfigMap(ObservedCluster observed, int rack, Storage storage) {
+    String text = observed.configMapEntry(rack, "aerospike.conf").orElse("");
+    return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
+        ? conf.blocks("namespace").stream().map(block -> filesOf(block, storage)).toList()
+        : List.of();
+  }
+
+  private static NamespaceStorage filesOf(ConfBlock namespace, Storage storage) {
+    List<StorageLocation> files =
+        namespace.block("storage-engine").stream()
+            .flatMap(engine -> engine.settings("file", "device"))
+            .filter(one -> !one.values().isEmpty())
+            .map(one -> StorageLocation.of(one.values().getLast(), storage))
+            .toList();
+    return new NamespaceStorage(
+        String.join(" ", namespace.label()),
+        files,
+        Optional.of(BigInteger.valueOf(CapacitySetting.FILE_SIZE.in(namespace))),
+        /* startsEmpty= */ false,
+        /* deletedOnRestart= */ false,
+        Optional.empty());
   }
 
   /** The default StorageClass is unknown here, so it may be one of those listed. */

@@ -2,18 +2,21 @@ package io.acko.domain.state.storage;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Timestamps;
-import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.topology.RackTopology;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -81,46 +84,76 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return object.body().text("status", "capacity", "storage").orElse("");
   }
 
-  /** Returns whether it is bound to a volume that is not known to have the size that it needs. */
-  public boolean isTooSmall(ClusterResource owner) {
-    return isBound() && needsMoreThan(owner, capacity());
+  /**
+   * Returns whether a pod has it or will resume on it, and its volume is not known to have the size
+   * that it needs.
+   */
+  public boolean isTooSmall(ObservedCluster observed) {
+    return isBound()
+        && needsMoreThan(observed, capacity())
+        && RackTopology.of(observed)
+            .forRack(rack)
+            .filter(set -> ordinal < set.replicasIncludingHibernated())
+            .isPresent();
   }
 
   /** Returns the size to request as a Kubernetes quantity; empty if the request should stay. */
-  public Optional<String> desiredSize(ClusterResource owner) {
-    return owner
-                    .spec()
-                    .storageOf(owner.rack(rack))
-                    .pvcVolume(volume)
-                    .map(Volume::source)
-                    .orElse(null)
+  public Optional<String> desiredSize(ObservedCluster observed) {
+    boolean followsSpec = observed.spec().rack(rack).isPresent() || isTooSmall(observed);
+    return followsSpec
+            && storage(observed).pvcVolume(volume).map(Volume::source).orElse(null)
                 instanceof VolumeSource.PvcTemplate desired
-            && (owner.spec().rack(rack).isPresent() || isTooSmall(owner))
         ? Optional.of(desired.size())
         : Optional.empty();
   }
 
-  /** Returns the total size of the data files that a spec puts on it, with these rack settings. */
-  public BigInteger fileBytes(ClusterSpec spec, Rack settings, ObjectNames names) {
-    return NamespaceStorage.of(spec, settings, names).stream()
-        .map(namespace -> namespace.bytesOn(volume))
-        .reduce(BigInteger.ZERO, BigInteger::add);
+  /** Returns whether the spec puts more data files or larger ones on it than its ConfigMap does. */
+  public boolean getsLargerFiles(ObservedCluster observed) {
+    List<NamespaceStorage> current =
+        NamespaceStorage.inConfigMap(observed, rack, storage(observed));
+    if (current.isEmpty()) {
+      current =
+          observed
+              .resource()
+              .appliedSpec()
+              .flatMap(
+                  spec ->
+                      spec.rack(rack).map(one -> NamespaceStorage.of(spec, one, observed.names())))
+              .orElse(List.of());
+    }
+    return desiredFileBytes(observed).compareTo(fileBytes(current)) > 0;
   }
 
-  /** The pods of a removed rack still get the configuration, so its data files must fit. */
-  private boolean needsMoreThan(ClusterResource owner, String size) {
-    Optional<String> needed =
-        owner.spec().rack(rack).isPresent()
-            ? desiredSize(owner)
-            : Optional.of(fileBytes(owner.spec(), owner.rack(rack), owner.names()).toString());
-    return needed.filter(one -> Quantity.isLarger(one, size)).isPresent();
+  /**
+   * A removed rack keeps its volumes. It still gets the configuration, so larger files must fit.
+   */
+  private boolean needsMoreThan(ObservedCluster observed, String size) {
+    return observed.spec().rack(rack).isPresent()
+        ? desiredSize(observed).filter(desired -> Quantity.isLarger(desired, size)).isPresent()
+        : Quantity.isLarger(desiredFileBytes(observed).toString(), size)
+            && getsLargerFiles(observed);
+  }
+
+  private Storage storage(ObservedCluster observed) {
+    return observed.spec().storageOf(observed.resource().rack(rack));
+  }
+
+  private BigInteger desiredFileBytes(ObservedCluster observed) {
+    return fileBytes(
+        NamespaceStorage.of(observed.spec(), observed.resource().rack(rack), observed.names()));
+  }
+
+  private BigInteger fileBytes(List<NamespaceStorage> namespaces) {
+    return namespaces.stream()
+        .map(one -> one.bytesOn(volume))
+        .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   /**
    * Returns whether the volume has the size in the spec, and only its file system has not. The
    * kubelet gets five minutes to resize a mounted one, or to report that it cannot.
    */
-  public boolean growsAtNextMount(ClusterResource owner, Instant now) {
+  public boolean growsAtNextMount(ObservedCluster observed, Instant now) {
     String allocated =
         object.body().text("status", "allocatedResources", "storage").orElse(requested());
     return condition("FileSystemResizePending")
@@ -129,7 +162,7 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
             .filter(now.minus(Duration.ofMinutes(5))::isAfter)
             .isPresent()
         && resizeError().isEmpty()
-        && !needsMoreThan(owner, allocated);
+        && !needsMoreThan(observed, allocated);
   }
 
   /** Returns why the storage driver has not expanded the volume (Kubernetes 1.32). */

@@ -1,21 +1,19 @@
 package io.acko.domain.state.storage;
 
-import io.acko.domain.aerospike.conffile.ConfBlock;
-import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Storage;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.state.topology.RemovedRacks;
 import io.acko.domain.status.DisruptionState;
-import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,32 +30,32 @@ public record RevertedStorage(String namespace, String problem) {
   public static Stream<RevertedStorage> find(ObservedCluster observed, DisruptionState state) {
     ClusterSpec spec = observed.spec();
     ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);
-    return spec.racks().stream().flatMap(rack -> inRack(observed, state, applied, rack));
+    return RemovedRacks.withDesired(observed).stream()
+        .flatMap(rack -> inRack(observed, state, applied, rack));
   }
 
   private static Stream<RevertedStorage> inRack(
       ObservedCluster observed, DisruptionState state, ClusterSpec applied, Rack rack) {
     ClusterSpec spec = observed.spec();
-    Rack before = applied.rack(rack.id()).orElse(rack);
+    Rack before = applied.rackOr(rack);
     List<String> validated =
         List.of(ServerConfig.of(spec, rack).hash(), ServerConfig.of(applied, before).hash());
-    return RackTopology.of(observed).forRack(rack.id()).stream()
-        .flatMap(set -> set.pods().stream())
-        .filter(
-            name ->
-                observed.pod(name).filter(pod -> validated.contains(pod.runningHash())).isEmpty())
-        .flatMap(
-            pod ->
-                NamespaceStorage.of(spec, rack, observed.names()).stream()
-                    .flatMap(
-                        desired ->
-                            inConfigMap(observed, rack, desired.name())
-                                .map(block -> storageOf(block, applied.storageOf(before)))
-                                .filter(written -> !written.filesReadBy(desired).isEmpty())
-                                .flatMap(
-                                    written ->
-                                        problem(observed, state, pod, written, desired).stream())
-                                .map(problem -> new RevertedStorage(desired.name(), problem))));
+    List<String> pods =
+        RackTopology.of(observed).forRack(rack.id()).map(RackStatefulSet::pods).orElse(List.of());
+    List<RevertedStorage> reverted = new ArrayList<>();
+    for (String pod : pods) {
+      if (observed.pod(pod).map(ObservedPod::runningHash).filter(validated::contains).isPresent()) {
+        continue;
+      }
+      for (NamespaceStorage desired : NamespaceStorage.of(spec, rack, observed.names())) {
+        NamespaceStorage.inConfigMap(observed, rack.id(), applied.storageOf(before)).stream()
+            .filter(written -> written.name().equals(desired.name()))
+            .filter(written -> !written.filesReadBy(desired).isEmpty())
+            .flatMap(written -> problem(observed, state, pod, written, desired).stream())
+            .forEach(problem -> reverted.add(new RevertedStorage(desired.name(), problem)));
+      }
+    }
+    return reverted.stream();
   }
 
   private static Optional<String> problem(
@@ -109,29 +107,5 @@ public record RevertedStorage(String namespace, String problem) {
         .map(stable -> stable.storage().replicas().get(namespace))
         .map(replicas -> replicas <= Math.max(1, state.lostNodes().size()))
         .orElseGet(() -> observed.resource().appliedSpec().isPresent());
-  }
-
-  private static Stream<ConfBlock> inConfigMap(ObservedCluster observed, Rack rack, String name) {
-    String text = observed.configMapEntry(rack.id(), "aerospike.conf").orElse("");
-    return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
-        ? conf.blocks("namespace").stream().filter(block -> block.label().equals(List.of(name)))
-        : Stream.empty();
-  }
-
-  /** Reads only the files and their size. */
-  private static NamespaceStorage storageOf(ConfBlock namespace, Storage storage) {
-    List<StorageLocation> files =
-        namespace.block("storage-engine").stream()
-            .flatMap(engine -> engine.settings("file", "device"))
-            .filter(one -> !one.values().isEmpty())
-            .map(one -> StorageLocation.of(one.values().getLast(), storage))
-            .toList();
-    return new NamespaceStorage(
-        String.join(" ", namespace.label()),
-        files,
-        Optional.of(BigInteger.valueOf(CapacitySetting.FILE_SIZE.in(namespace))),
-        /* startsEmpty= */ false,
-        /* deletedOnRestart= */ false,
-        Optional.empty());
   }
 }

@@ -29,20 +29,17 @@ class VolumeCapacityPolicyTest {
   })
   void onlyALargerFileWaitsForItsVolume(
       String filesize, String capacity, String condition, int minutes, boolean waits) {
-    TestCluster cluster = TestCluster.stable(1).withSpec(spec("10Gi", filesize));
+    TestCluster cluster = TestCluster.stable(1).withSpec(spec("2Gi", "1G"));
     cluster.withPvcs();
     ObservedObject pvc =
         cluster.observed().object(ObjectNames.pvc("data", "demo-0-0")).orElseThrow();
     JsonObject status =
         Doc.of(
-            "{status: {capacity: {storage: %s}, conditions: [{type: %s, status: True, lastTransitionTime: %s}]}}"
+            "{spec: {resources: {requests: {storage: 10Gi}}}, status: {capacity: {storage: %s}, conditions: [{type: %s, status: True, lastTransitionTime: %s}]}}"
                 .formatted(capacity, condition, Clusters.NOON));
     ObservedCluster observed =
         cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(status))).observed();
-    ClusterResource resource =
-        observed
-            .resource()
-            .withStatus(observed.status().withAppliedSpec(spec("2Gi", "1G").document()));
+    ClusterResource resource = observed.resource().withSpec(spec("10Gi", filesize).document());
 
     PolicyResult result =
         new VolumeCapacityPolicy()

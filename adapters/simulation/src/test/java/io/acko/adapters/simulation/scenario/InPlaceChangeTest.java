@@ -75,6 +75,20 @@ class InPlaceChangeTest {
   }
 
   @Test
+  void resumeWithALargerFileWaitsForTheCapacity() {
+    spec.hibernated(true);
+    apply();
+    first = List.of();
+
+    spec.hibernated(false);
+    expandSlowly();
+
+    env.engine().run(Duration.ofMinutes(20));
+    assertThat(pods()).hasSize(2);
+    assertThat(oracles.violations().all()).isEmpty();
+  }
+
+  @Test
   void unfinishedExpansionCanBeReverted() {
     expandSlowly();
 
