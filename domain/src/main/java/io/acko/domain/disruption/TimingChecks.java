@@ -26,9 +26,15 @@ final class TimingChecks {
             || (!context.targets().isEmpty()
                 && started.stream()
                     .anyMatch(entry -> entry.pods().keySet().containsAll(context.targets())));
-    started.stream()
-        .filter(entry -> entry.isScaleDown() || !repairs)
-        .forEach(entry -> failures.add(unfinished(entry.pods().keySet())));
+    List<String> open =
+        started.stream()
+            .filter(entry -> entry.isScaleDown() || !repairs)
+            .map(entry -> describe(entry.pods().keySet()))
+            .toList();
+    // One message for all, so that the status has room for why they do not end.
+    if (!open.isEmpty()) {
+      failures.add("the disruption of " + String.join(", ", open) + " is still in progress");
+    }
     context
         .operatorState()
         .disruption()
@@ -41,9 +47,7 @@ final class TimingChecks {
     return failures;
   }
 
-  private static String unfinished(Set<String> pods) {
-    return "the disruption of "
-        + (pods.isEmpty() ? "a missing pod" : String.join(", ", pods))
-        + " is still in progress";
+  private static String describe(Set<String> pods) {
+    return pods.isEmpty() ? "a missing pod" : String.join(", ", pods);
   }
 }
