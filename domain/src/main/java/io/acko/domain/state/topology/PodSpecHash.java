@@ -100,6 +100,11 @@ public final class PodSpecHash {
     return JsonDigest.of(inputs(spec, rack).putUnlessEmpty("podSpec", podSpec(spec)).build());
   }
 
+  /** Without pod metadata, both hashes are the same. */
+  static boolean hasMetadata(ClusterSpec spec) {
+    return podSpec(spec).get("metadata").isPresent();
+  }
+
   private static JsonObjectBuilder inputs(ClusterSpec spec, Rack rack) {
     JsonObjectBuilder inputs = JsonObject.build();
     INPUTS.forEach(input -> inputs.putUnlessEmpty(input.key(), input.value().apply(spec, rack)));

@@ -55,7 +55,7 @@ public record PodSpecHashAlias(String foreign, String own) {
         on(set).filter(one -> one.own.equals(found)).map(one -> "," + one.foreign).orElse("");
     return resource
         .desiredAndAppliedSpecs()
-        .filter(spec -> spec.document().at("podSpec", "metadata").isPresent())
+        .filter(PodSpecHash::hasMetadata)
         .filter(spec -> PodSpecHash.digestWithMetadata(spec, spec.rackOr(rack)).equals(found))
         .map(spec -> PodSpecHash.digest(spec, spec.rackOr(rack)))
         .filter(own -> !own.equals(found))
