@@ -26,15 +26,10 @@ final class TimingChecks {
             || (!context.targets().isEmpty()
                 && started.stream()
                     .anyMatch(entry -> entry.pods().keySet().containsAll(context.targets())));
-    List<String> open =
-        started.stream()
-            .filter(entry -> entry.isScaleDown() || !repairs)
-            .map(entry -> describe(entry.pods().keySet()))
-            .toList();
-    // One message for all, so that the status has room for why they do not end.
-    if (!open.isEmpty()) {
-      failures.add("the disruption of " + String.join(", ", open) + " is still in progress");
-    }
+    started.stream()
+        .filter(entry -> entry.isScaleDown() || !repairs)
+        .map(entry -> describe(entry.pods().keySet()))
+        .forEach(pods -> failures.add("the disruption of " + pods + " is still in progress"));
     context
         .operatorState()
         .disruption()

@@ -15,9 +15,10 @@ import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /**
  * Plans every restart, repair, scale-down and hibernation. A policy calls {@link #plan} in each
@@ -107,12 +108,7 @@ public final class DisruptionPlanner {
   private static PolicyResult blocked(
       DisruptionRequest request, String description, List<FailedSafetyCheck> blockers) {
     SafetyCheck first = blockers.getFirst().check();
-    String text =
-        blockers.stream()
-            .limit(MAX_REPORTED_BLOCKERS)
-            .map(FailedSafetyCheck::message)
-            .collect(Collectors.joining("; "));
-    int more = blockers.size() - MAX_REPORTED_BLOCKERS;
+
     // This reconcile's status write satisfies the generation check but may not trigger a reconcile.
     Optional<Duration> recheck =
         first == SafetyCheck.GENERATION_OBSERVED
@@ -123,7 +119,21 @@ public final class DisruptionPlanner {
             new Problem(
                 first.reason(),
                 String.join(", ", request.pods()),
-                description + " is waiting: " + text + (more > 0 ? "; and " + more + " more" : "")),
+                description + " is waiting: " + summary(blockers)),
             recheck));
+  }
+
+  /** Also has one message of each of the first checks, so that none hides another's remedy. */
+  static String summary(List<FailedSafetyCheck> blockers) {
+    Set<SafetyCheck> checks = EnumSet.noneOf(SafetyCheck.class);
+    List<String> shown = new ArrayList<>();
+    for (FailedSafetyCheck blocker : blockers) {
+      int before = checks.add(blocker.check()) ? checks.size() - 1 : shown.size();
+      if (before < MAX_REPORTED_BLOCKERS) {
+        shown.add(blocker.message());
+      }
+    }
+    int more = blockers.size() - shown.size();
+    return String.join("; ", shown) + (more > 0 ? "; and " + more + " more" : "");
   }
 }

@@ -3,10 +3,12 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +18,9 @@ import java.util.stream.Stream;
  * still has a replica of every record. In the usual order, half of the records would be lost.
  */
 public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
+  private static final String REPAIR_FIRST =
+      "the rest of the spec is applied after the removal; if the failing pod needs it, first"
+          + " return to size 2 and the earlier replication factor";
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -27,7 +32,7 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
       return topology.statefulSets().stream()
           .filter(set -> set.surplus() > 0)
           .findFirst()
-          .map(set -> LastPodRemoval.remove(context, set))
+          .map(set -> remove(context, set))
           .orElseGet(PolicyResult.InSync::new);
     }
     // A rebalance with both nodes and the new factor would drop the second replicas.
@@ -66,5 +71,15 @@ public final class SingleNodeScaleDownPolicy implements ReconcilePolicy {
         .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)
         .findAny()
         .isPresent();
+  }
+
+  private static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
+    PolicyResult removal = LastPodRemoval.remove(context, set);
+    if (removal instanceof PolicyResult.Wait(WaitReason(var problem, var recheck), var recorded)
+        && recorded.isEmpty()
+        && context.observed().pods().stream().anyMatch(ObservedPod::isFailing)) {
+      return new PolicyResult.Wait(new WaitReason(problem.withAction(REPAIR_FIRST), recheck));
+    }
+    return removal;
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,5 +50,16 @@ class SingleNodeScaleDownPolicyTest {
 
     assertThat(cluster.reconcile().plan().steps()).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("Ready with two pods");
+  }
+
+  @Test
+  void saysHowACorrectedSpecReachesThePodThatStays() {
+    TestCluster cluster = shrinking(2);
+    cluster.pod("demo-0-0").down("ImagePullBackOff");
+    cluster.joined("5EEE").reconcile();
+    cluster.reconcile();
+
+    assertThat(cluster.status().problem(Reason.POD_NOT_READY).orElseThrow().action())
+        .contains("return to size 2");
   }
 }

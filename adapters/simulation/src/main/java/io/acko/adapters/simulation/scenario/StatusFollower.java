@@ -66,9 +66,9 @@ final class StatusFollower {
   }
 
   /**
-   * Takes the two decisions that a scale-down can need: to repeat it after records really were
-   * lost, and to give up a second pod that cannot start, which gets no corrected spec before it is
-   * removed.
+   * Takes the decisions that a scale-down can need: to repeat it after records really were lost, to
+   * give up a second pod that cannot start, and to revert it so that the first pod gets a corrected
+   * spec.
    */
   void decideScaleDowns(BooleanSupplier lostRecords) {
     String reason = blocked().map(Condition::reason).orElse("");
@@ -83,6 +83,9 @@ final class StatusFollower {
         && reason.equals(previous)
         && env.user().spec().size() == 1) {
       follow(blocked().orElseThrow().message());
+    } else if (reason.equals(previous) && isAdvised("return to size 2")) {
+      env.user().spec().size(2);
+      env.user().applySpec();
     }
     previous = reason;
     env.engine().after(READ_INTERVAL, () -> decideScaleDowns(lostRecords));
@@ -130,5 +133,11 @@ final class StatusFollower {
 
   private static Optional<String> find(Pattern pattern, String text) {
     return pattern.matcher(text).results().findFirst().map(match -> match.group(1));
+  }
+
+  private boolean isAdvised(String action) {
+    return env.user().cluster().stream()
+        .flatMap(cluster -> cluster.clusterStatus().problems().stream())
+        .anyMatch(problem -> problem.action().contains(action));
   }
 }

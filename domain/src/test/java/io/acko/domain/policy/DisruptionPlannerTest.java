@@ -1,0 +1,23 @@
+package io.acko.domain.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.disruption.FailedSafetyCheck;
+import io.acko.domain.disruption.SafetyCheck;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DisruptionPlannerTest {
+  @Test
+  void manyMessagesOfOneCheckHideNoOtherCheck() {
+    List<FailedSafetyCheck> blockers =
+        new ArrayList<>(
+            Collections.nCopies(7, new FailedSafetyCheck(SafetyCheck.NO_OTHER_DISRUPTION, "open")));
+    blockers.add(new FailedSafetyCheck(SafetyCheck.UNREADY_POD_IGNORABLE, "remedy"));
+
+    assertThat(DisruptionPlanner.summary(blockers))
+        .isEqualTo("open; ".repeat(5) + "remedy; and 2 more");
+  }
+}
