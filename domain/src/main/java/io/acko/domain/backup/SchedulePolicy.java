@@ -292,7 +292,7 @@ record SchedulePolicy(
 
   private String howToConfirm(UnconfirmedBackup backup) {
     BackupKey key = schedule.metadata().key();
-    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup. When acko backup list shows that the newest backup has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
+    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup and read this status again. Only if %6$s has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
         .formatted(
             backup.describe(),
             schedule.clusterName(),

@@ -72,13 +72,13 @@ public record ReconcileContext(
    * or the applied one. They differ while a valid change waits or cannot be written.
    */
   public Optional<ReconcileContext> withSpecOf(RackStatefulSet set) {
-    return set.hasTemplateOf(spec())
+    return set.hasTemplateOf(resource())
         ? Optional.of(this)
         : resource()
             .status()
             .appliedSpec()
             .map(resource()::withSpec)
-            .filter(applied -> set.hasTemplateOf(applied.spec()))
+            .filter(set::hasTemplateOf)
             .map(
                 applied ->
                     new ReconcileContext(

@@ -194,13 +194,13 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
   /** Returns whether admission moves the StatefulSet to another registry, but not this pod. */
   private boolean lacksImageRewrite() {
     ClusterResource resource = observed.resource();
-    Optional<ClusterSpec> applied = resource.appliedSpec();
+    Optional<ClusterResource> applied = resource.status().appliedSpec().map(resource::withSpec);
     return pod().filter(pod -> pod.revision().image().equals(resource.spec().image())).isPresent()
         && applied.isPresent()
         && RackTopology.of(observed).statefulSets().stream()
             .filter(set -> set.hasTemplateOf(applied.get()))
             .map(set -> DesiredRevision.of(set.object()).image())
-            .anyMatch(image -> !image.startsWith(applied.get().image()));
+            .anyMatch(image -> !image.startsWith(applied.get().spec().image()));
   }
 
   private static Optional<JsonObject> userContainer(ClusterSpec spec, String name) {

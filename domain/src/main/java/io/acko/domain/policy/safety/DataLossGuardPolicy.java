@@ -64,16 +64,12 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   private static Optional<PolicyResult> unlessOverridden(
       ReconcileContext context, Stream<String> namespaces, String why) {
-    List<String> names =
-        namespaces.filter(name -> !DataLossOverride.of(context.resource()).covers(name)).toList();
-    return names.stream().findFirst().map(name -> block(context, name, why, names));
-  }
-
-  private static PolicyResult block(
-      ReconcileContext context, String namespace, String why, List<String> all) {
-    String what = "The spec is not applied: namespace " + namespace + " " + why + " or, ";
-    String hint = DataLossOverride.of(context.resource()).hint(all);
-    return PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + hint);
+    DataLossOverride consent = DataLossOverride.of(context.resource());
+    List<String> names = namespaces.filter(name -> !consent.covers(name)).toList();
+    return names.stream()
+        .findFirst()
+        .map(name -> "The spec is not applied: namespace " + name + " " + why + " or, ")
+        .map(what -> PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + consent.hint(names)));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A PVC that belongs to this cluster.
@@ -107,21 +108,23 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
         : Optional.empty();
   }
 
-  /** Returns whether the spec puts more data files or larger ones on it than its ConfigMap does. */
+  /** Returns whether the spec puts more on it than the ConfigMap or the applied spec does. */
   public boolean getsLargerFiles(ObservedCluster observed) {
-    List<NamespaceStorage> current =
-        NamespaceStorage.inConfigMap(observed, rack, storage(observed));
-    if (current.isEmpty()) {
-      current =
-          observed
-              .resource()
-              .appliedSpec()
-              .flatMap(
-                  spec ->
-                      spec.rack(rack).map(one -> NamespaceStorage.of(spec, one, observed.names())))
-              .orElse(List.of());
-    }
-    return desiredFileBytes(observed).compareTo(fileBytes(current)) > 0;
+    List<NamespaceStorage> applied =
+        observed
+            .resource()
+            .appliedSpec()
+            .flatMap(
+                spec ->
+                    spec.rack(rack).map(one -> NamespaceStorage.of(spec, one, observed.names())))
+            .orElse(List.of());
+    return Stream.of(applied, NamespaceStorage.inConfigMap(observed, rack, storage(observed)))
+            .filter(namespaces -> !namespaces.isEmpty())
+            .map(this::fileBytes)
+            .reduce(BigInteger::min)
+            .orElse(BigInteger.ZERO)
+            .compareTo(desiredFileBytes(observed))
+        < 0;
   }
 
   /**

@@ -42,6 +42,9 @@ public record RevertedStorage(String namespace, String problem) {
         List.of(ServerConfig.of(spec, rack).hash(), ServerConfig.of(applied, before).hash());
     List<String> pods =
         RackTopology.of(observed).forRack(rack.id()).map(RackStatefulSet::pods).orElse(List.of());
+    // The settings of a removed rack are known only if it was applied in full.
+    String other =
+        spec.rack(rack.id()).isEmpty() ? ", keep its rack until the cluster is Ready" : "";
     List<RevertedStorage> reverted = new ArrayList<>();
     for (String pod : pods) {
       if (observed.pod(pod).map(ObservedPod::runningHash).filter(validated::contains).isPresent()) {
@@ -52,7 +55,7 @@ public record RevertedStorage(String namespace, String problem) {
             .filter(written -> written.name().equals(desired.name()))
             .filter(written -> !written.filesReadBy(desired).isEmpty())
             .flatMap(written -> problem(observed, state, pod, written, desired).stream())
-            .forEach(problem -> reverted.add(new RevertedStorage(desired.name(), problem)));
+            .forEach(problem -> reverted.add(new RevertedStorage(desired.name(), problem + other)));
       }
     }
     return reverted.stream();

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.Timestamps;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WritePrecondition;
@@ -107,10 +108,11 @@ public record RackStatefulSet(
   }
 
   /** Returns whether its pod template has the two hashes that the spec produces. */
-  public boolean hasTemplateOf(ClusterSpec spec) {
+  public boolean hasTemplateOf(ClusterResource resource) {
+    ClusterSpec spec = resource.spec();
     JsonObject hashes =
         object.body().map("spec").map("template").map("metadata").map("annotations");
-    Rack settings = spec.rack(id).orElseGet(() -> Rack.withDefaults(id));
+    Rack settings = resource.rack(id);
     return hashes.has(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, settings).hash())
         && PodSpecHash.matches(hashes.text(ObjectNames.POD_SPEC_HASH).orElse(""), spec, settings);
   }

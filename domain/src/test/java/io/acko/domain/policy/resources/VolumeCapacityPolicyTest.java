@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
+import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -15,6 +16,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +32,20 @@ class VolumeCapacityPolicyTest {
   void onlyALargerFileWaitsForItsVolume(
       String filesize, String capacity, String condition, int minutes, boolean waits) {
     TestCluster cluster = TestCluster.stable(1).withSpec(spec("2Gi", "1G"));
+
+    assertThat(waits(cluster, filesize, capacity, condition, minutes)).isEqualTo(waits);
+  }
+
+  @Test
+  void resizeThatFailsAfterTheConfigMapWasWrittenStopsTheRollout() {
+    TestCluster cluster = TestCluster.stable(1).withSpec(spec("10Gi", "8G"));
+    cluster.status(Statuses.applied(cluster.status(), spec("2Gi", "1G").document()));
+
+    assertThat(waits(cluster, "8G", "2Gi", "NodeResizeError", 9)).isTrue();
+  }
+
+  private static boolean waits(
+      TestCluster cluster, String filesize, String capacity, String condition, int minutes) {
     cluster.withPvcs();
     ObservedObject pvc =
         cluster.observed().object(ObjectNames.pvc("data", "demo-0-0")).orElseThrow();
@@ -48,7 +64,7 @@ class VolumeCapacityPolicyTest {
                     observed.withResource(resource),
                     Clusters.NOON.plus(Duration.ofMinutes(minutes))));
 
-    assertThat(result instanceof PolicyResult.Wait).isEqualTo(waits);
+    return result instanceof PolicyResult.Wait;
   }
 
   private static ClusterSpec spec(String size, String filesize) {

@@ -172,4 +172,17 @@ class DataLossGuardPolicyTest {
     return ClusterSpec.read(
         Clusters.specDocument(3).overlaidBy(Doc.of(more.formatted(hibernated, namespace, engine))));
   }
+
+  @Test
+  void holdsRevertThatWouldTruncateTheFilesOfARemovedRack() {
+    TestCluster cluster = running(FILE).withSpec(spec("test", LARGER, false));
+    cluster.addPod("demo-0-2", 0, TestCluster.KEY).unreachable();
+    JsonObject moved =
+        spec("test", FILE, false).document().with("rackConfig", TestCluster.oneRack());
+
+    cluster.withUnappliedSpec(ClusterSpec.read(moved)).reconcile();
+
+    assertThat(cluster.status().phaseReason())
+        .contains("would truncate the files of demo-0-2", "keep its rack");
+  }
 }

@@ -23,6 +23,7 @@ enum KnownBug {
       "AvailabilityOracle",
       "LastReplicaOracle",
       "DurabilityOracle"),
+  REQUEST_READ_AS_CAPACITY(WritePathBugs::requestReadAsCapacity, "VolumeSizeOracle"),
   PVC_DELETED_FIRST(WritePathBugs::pvcDeletedFirst, "WriteBudgetOracle"),
   TWO_DISRUPTIONS_IN_ONE_PLAN(SafetyBugs::twoAtOnce, "OneDisruptionOracle", "AvailabilityOracle"),
   PDB_FROZEN_WHILE_OPEN(SafetyBugs::pdbFrozenWhileOpen, "EvictionOracle"),

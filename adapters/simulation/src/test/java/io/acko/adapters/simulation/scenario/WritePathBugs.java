@@ -16,19 +16,25 @@ import io.acko.domain.Statuses;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Injected bugs in the operator's writes, backoff and events. */
@@ -240,5 +246,45 @@ final class WritePathBugs {
                         ClusterEvent.Severity.NORMAL, "Looked", "looked at it", "look " + looks++));
               }
             });
+  }
+
+  /** The operator takes the size that a PVC requests for the size of its volume. */
+  static SetupHook requestReadAsCapacity() {
+    return injected(
+        _ ->
+            new InjectedBug() {
+              @Override
+              public IoResponse onResponse(IoRequest call, IoResponse response) {
+                if (!(response
+                    instanceof IoResponse.Observed(ReadResult.Found(ObservedCluster cluster)))) {
+                  return response;
+                }
+                TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(cluster.objects());
+                ClusterPvcs.of(cluster)
+                    .all()
+                    .forEach(pvc -> objects.put(pvc.object().ref(), grown(pvc)));
+                return new IoResponse.Observed(
+                    new ReadResult.Found<>(
+                        ObservedCluster.of(
+                                cluster.resource(),
+                                objects,
+                                cluster.pods(),
+                                cluster.kubernetes().seenUpTo())
+                            .withPreflightPods(cluster.preflight().pods())));
+              }
+            });
+  }
+
+  private static ObservedObject grown(Pvc pvc) {
+    ObservedObject object = pvc.object();
+    JsonObject status =
+        object.body().map("status").with("capacity", JsonObject.of("storage", pvc.requested()));
+    return new ObservedObject(
+        object.ref(),
+        object.uid(),
+        object.version(),
+        object.owner(),
+        object.terminating(),
+        object.body().with("status", status));
   }
 }
