@@ -132,4 +132,28 @@ class PvcStoreTest extends StoreContract {
   private BackupId newestGood() throws Exception {
     return ((JobResult.Found) run(NEWEST)).backup().id();
   }
+
+  @Test
+  void confirmedBackupIsNotReplacedByOneThatContinuesAnOlderOne() throws Exception {
+    BackupSummary old = backUp("nightly", 1);
+    Uid uid = new Uid("second");
+    lineage = new JobTask.Lineage(uid, Instant.EPOCH, Optional.empty(), List.of());
+    BackupId skipped = backUp("nightly", 2).id();
+    BackupStatus restore =
+        BackupStatus.NONE.withBackup(old).withAttempt(uid, skipped.startedAt().plusSeconds(60));
+    lineage = new JobTask.Lineage(uid, Instant.EPOCH, Optional.of(restore), List.of());
+    BackupId restored = backUp("nightly", 3).id();
+    JobTask confirm = new JobTask.ListBackups("nightly", Optional.of(skipped));
+
+    assertThat(List.of(run(confirm), run(confirm)))
+        .containsOnly(
+            new JobResult.Listed(
+                2,
+                List.of(old.id(), skipped),
+                Optional.of(new UnconfirmedBackup(restored, "Diverged"))));
+    assertThat(failure(run(new JobTask.Delete("nightly", List.of(skipped))))).contains("was kept");
+
+    run(new JobTask.ListBackups("nightly", Optional.of(restored)));
+    assertThat(backUp("nightly", 4).id()).isEqualTo(newestGood());
+  }
 }

@@ -170,12 +170,10 @@ public record ClusterResource(
    * all.
    */
   public List<ForceRetryAnnotation> retryTokens() {
-    List<ForceRetryAnnotation> tokens = new ArrayList<>();
-    for (String name : ForceRetryAnnotation.KEYS) {
-      Optional.ofNullable(annotations.get(name))
-          .ifPresent(value -> tokens.add(new ForceRetryAnnotation(name, value)));
-    }
-    return List.copyOf(tokens);
+    return ForceRetryAnnotation.KEYS.stream()
+        .filter(annotations::containsKey)
+        .map(name -> new ForceRetryAnnotation(name, annotations.getOrDefault(name, "")))
+        .toList();
   }
 
   /** Returns a copy with an earlier effective spec, as it is stored in the status. */

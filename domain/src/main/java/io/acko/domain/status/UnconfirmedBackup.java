@@ -33,6 +33,7 @@ public record UnconfirmedBackup(BackupId id, String cause) {
               "the cluster was created again and has not restored the last good backup";
           case "LossReported" -> "the cluster may have lost records since the last good backup";
           case "RecordsDropped" -> "a namespace has lost over a third of its records";
+          case "Diverged" -> "it continues an older backup than the one that was confirmed";
           default -> "its state is " + cause;
         };
   }

@@ -102,7 +102,8 @@ final class JobScripts {
    * {@code read_history} writes one line for each complete backup to {@code history}, oldest first:
    * ID, cluster, state, line, records by namespace, cluster UID, time of the last loss, and the
    * backup with which the state began. The state is {@code Good}, {@code Damaged}, or the reason
-   * why a person has to confirm the backup (ADR 0092).
+   * why a person has to confirm the backup (ADR 0092). A backup whose state began before that of an
+   * earlier good one does not continue it, and is {@code Diverged}.
    *
    * <p>It first confirms the backup {@code $CONFIRM} and the later ones that only continue it.
    * Earlier unconfirmed ones become {@code Superseded}: retention deletes them first.
@@ -122,9 +123,12 @@ final class JobScripts {
               awk -F '"' -v id="$one" -v decided="$(sed -n "s,^$one/state[.],,p" listing | sort | head -n 1)" '
                 $2 == "backup" { for (i = 4; i < NF; i++) if ($i == "name" && $(i + 1) == ":") counts = counts $(i + 2) $(i + 5) }
                 $2 == "lineage" { for (i = 4; i < NF; i += 4) of[$i] = $(i + 2) }
-                END { print id, of["cluster"], decided ? decided : of["state"], of["line"], counts, of["clusterUID"], of["noLossSince"], of["stateSince"] }
+                END { print id, of["cluster"], decided ? decided : of["state"], of["line"], counts, of["clusterUID"], of["noLossSince"], of["stateSince"], decided }
               ' "manifests/$one/manifest.json"
-            done >history
+            done | awk '
+              $3 == "Good" && $8 < since[$2] { $8 = $1; $3 = $9 ? $9 : "Diverged" }
+              $3 == "Good" { since[$2] = $8 }
+              { print }' >history
           }
           read_history() {
             read_manifests

@@ -10,9 +10,9 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.status.RestartReason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Replaces outdated pods, after the safety checks.
@@ -72,21 +72,16 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     // repair forever.
     boolean guarded =
         !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
+    String why = "the pod was already not ready and needed a restart: " + reason.text();
+    List<WriteStep> steps = new ArrayList<>(LostLocalPvcs.release(context.observed(), pod));
+    steps.add(
+        guarded
+            ? DisruptionPlanner.restartStep(context, pod, reason.text())
+            : WriteStep.Delete.of(pod, why));
     return DisruptionPlanner.plan(
         context,
         DisruptionRequest.repair(pod.name(), reason),
         "Replacement of " + pod.name(),
-        Stream.concat(
-                LostLocalPvcs.release(context.observed(), pod).stream(),
-                Stream.of(
-                    guarded
-                        ? DisruptionPlanner.restartStep(context, pod, reason.text())
-                        : remove(pod, reason)))
-            .toList());
-  }
-
-  private static WriteStep remove(ObservedPod pod, RestartReason reason) {
-    return WriteStep.Delete.of(
-        pod, "the pod was already not ready and needed a restart: " + reason.text());
+        steps);
   }
 }

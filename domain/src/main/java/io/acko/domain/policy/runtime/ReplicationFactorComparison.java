@@ -133,17 +133,12 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
   }
 
   private static boolean isLagging(ObservedNamespace namespace) {
-    return namespace
-        .configuredReplicationFactor()
-        .flatMap(
-            factor ->
-                namespace
-                    .clusterSize()
-                    .flatMap(
-                        size ->
-                            namespace
-                                .replicationFactor()
-                                .map(now -> now > 0 && now != Math.min(factor, size))))
+    Reading<Integer> expected =
+        namespace
+            .configuredReplicationFactor()
+            .flatMap(factor -> namespace.clusterSize().map(size -> Math.min(factor, size)));
+    return expected
+        .flatMap(factor -> namespace.replicationFactor().map(now -> now > 0 && !now.equals(factor)))
         .is(true);
   }
 }

@@ -11,7 +11,6 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolution;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
@@ -63,13 +62,12 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult waiting(List<String> unknown) {
-    return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.REPLICATION_FACTOR_UNKNOWN,
-            "No pod is started until every running Aerospike node has the new replication"
-                + " factor: "
-                + String.join("; ", unknown.stream().limit(3).toList()),
-            Optional.of(SOON)));
+    return PolicyResult.waitFor(
+        Reason.REPLICATION_FACTOR_UNKNOWN,
+        "No pod is started until every running Aerospike node has the new replication"
+            + " factor: "
+            + String.join("; ", unknown.stream().limit(3).toList()),
+        SOON);
   }
 
   /** Migrations do not stop at the stop-writes limit, and cannot finish on a full node. */
@@ -78,13 +76,12 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
         .findFirst()
         .map(
             problem ->
-                new PolicyResult.Wait(
-                    new WaitReason(
-                        SafetyCheck.ENOUGH_CAPACITY.reason(),
-                        "The spec is not applied: "
-                            + problem
-                            + ". Revert the factor, and raise it after you have added pods or storage",
-                        Optional.of(SOON))));
+                PolicyResult.waitFor(
+                    SafetyCheck.ENOUGH_CAPACITY.reason(),
+                    "The spec is not applied: "
+                        + problem
+                        + ". Revert the factor, and raise it after you have added pods or storage",
+                    SOON));
   }
 
   /**

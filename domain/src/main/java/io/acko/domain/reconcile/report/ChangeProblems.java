@@ -50,7 +50,7 @@ final class ChangeProblems {
         .or(
             () ->
                 started.isPresent()
-                    ? restartFailure(input, started.get())
+                    ? restartFailure(input, started.get()).map(one -> withActionOfWait(input, one))
                     : input
                         .firstWait()
                         .filter(wait -> wait.condition() == ConditionType.DISRUPTION_BLOCKED));
@@ -196,5 +196,13 @@ final class ChangeProblems {
           case CONSECUTIVE_FAILURES -> Reason.CONSECUTIVE_FAILURES;
         };
     return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
+  }
+
+  /** The failure replaces the wait in the status, but must not hide what a policy advises. */
+  private static Problem withActionOfWait(StatusInput input, Problem failure) {
+    Problem wait = input.firstWait().orElse(failure);
+    return wait.action().equals(wait.reason().action())
+        ? failure
+        : failure.withAction(wait.action());
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A bucket with one directory for each attempt of a backup. */
 public final class SimulatedBackupStore {
@@ -15,6 +16,7 @@ public final class SimulatedBackupStore {
   private Optional<FailureReason> outage = Optional.empty();
   private long recordBytes = 100;
   private final SortedMap<String, Lineage> lineages = new TreeMap<>();
+  private final Set<String> decided = new TreeSet<>();
 
   /**
    * The files of one attempt.
@@ -44,7 +46,27 @@ public final class SimulatedBackupStore {
 
   /** A backup that a test has added has no lineage, and is good. */
   Optional<Lineage> lineage(String id) {
-    return Optional.ofNullable(lineages.get(id));
+    return Optional.ofNullable(history().get(id));
+  }
+
+  /** Returns the lineages as {@code read_manifests} of the scripts reads them. */
+  private SortedMap<String, Lineage> history() {
+    SortedMap<String, Lineage> history = new TreeMap<>(lineages);
+    history.keySet().retainAll(complete());
+    String since = "";
+    for (Map.Entry<String, Lineage> entry : history.entrySet()) {
+      Lineage one = entry.getValue();
+      if (one.state().equals(Lineage.GOOD) && one.since().compareTo(since) < 0) {
+        one =
+            one.interrupted(
+                decided.contains(entry.getKey()) ? Lineage.GOOD : "Diverged", entry.getKey());
+        entry.setValue(one);
+      }
+      if (one.state().equals(Lineage.GOOD)) {
+        since = one.since();
+      }
+    }
+    return history;
   }
 
   void setLineage(String id, Lineage lineage) {
@@ -61,12 +83,16 @@ public final class SimulatedBackupStore {
 
   void confirm(String id) {
     if (complete().contains(id)) {
-      lineages.replaceAll(
-          (other, one) ->
-              one.since().compareTo(id) > 0 || Lineage.DECIDED.contains(one.state())
-                  ? one
-                  : one.interrupted(
-                      other.compareTo(id) < 0 ? "Superseded" : Lineage.GOOD, one.since()));
+      history()
+          .forEach(
+              (other, one) -> {
+                if (one.since().compareTo(id) <= 0 && !Lineage.DECIDED.contains(one.state())) {
+                  String state = other.compareTo(id) < 0 ? "Superseded" : Lineage.GOOD;
+                  lineages.computeIfPresent(
+                      other, (_, stored) -> stored.interrupted(state, stored.since()));
+                  decided.add(other);
+                }
+              });
     }
   }
 
