@@ -195,7 +195,7 @@ final class InjectedBugs {
 
   private static AerospikeNodeInfo named(String name, AerospikeNodeInfo node) {
     return new AerospikeNodeInfo(
-        new Reading.Known<>(name),
+        new Reading.Known<>("%X".formatted(name.hashCode())),
         node.clusterName(),
         node.build(),
         node.endpoints(),
