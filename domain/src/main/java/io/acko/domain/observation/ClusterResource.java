@@ -170,10 +170,12 @@ public record ClusterResource(
    * all.
    */
   public List<ForceRetryAnnotation> retryTokens() {
-    return ForceRetryAnnotation.KEYS.stream()
-        .filter(annotations::containsKey)
-        .map(name -> new ForceRetryAnnotation(name, annotations.getOrDefault(name, "")))
-        .toList();
+    List<ForceRetryAnnotation> tokens = new ArrayList<>();
+    for (String name : ForceRetryAnnotation.KEYS) {
+      Optional.ofNullable(annotations.get(name))
+          .ifPresent(value -> tokens.add(new ForceRetryAnnotation(name, value)));
+    }
+    return List.copyOf(tokens);
   }
 
   /** Returns a copy with an earlier effective spec, as it is stored in the status. */
