@@ -6,20 +6,13 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 import java.util.function.Predicate;
 
-/** Reports clusters outside this operator's shard as not found. */
-public final class ShardFilteringObserver implements ClusterObserver {
-  private final ClusterObserver clusters;
-  private final Predicate<ClusterKey> shard;
-
-  /**
-   * Creates the observer.
-   *
-   * @param shard whether a cluster currently belongs to this shard
-   */
-  public ShardFilteringObserver(ClusterObserver clusters, Predicate<ClusterKey> shard) {
-    this.clusters = clusters;
-    this.shard = shard;
-  }
+/**
+ * Reports clusters outside this operator's shard as not found.
+ *
+ * @param shard whether a cluster currently belongs to this shard
+ */
+public record ShardFilteringObserver(ClusterObserver clusters, Predicate<ClusterKey> shard)
+    implements ClusterObserver {
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {

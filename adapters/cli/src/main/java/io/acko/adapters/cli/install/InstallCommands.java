@@ -9,12 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** The commands that print what an installation of the operator needs. */
-public final class InstallCommands {
-  private final Installer installer;
-
-  public InstallCommands(Installer installer) {
-    this.installer = installer;
-  }
+public record InstallCommands(Installer installer) {
 
   /** Returns the commands in the order of the help. */
   public List<Callable<Integer>> all() {

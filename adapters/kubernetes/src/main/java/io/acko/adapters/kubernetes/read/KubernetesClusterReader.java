@@ -21,12 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads a cluster, its Events and its pods with one request each. */
-public final class KubernetesClusterReader implements ClusterReader {
-  private final UncachedReader reader;
-
-  public KubernetesClusterReader(UncachedReader reader) {
-    this.reader = reader;
-  }
+public record KubernetesClusterReader(UncachedReader reader) implements ClusterReader {
 
   @Override
   public ReadResult<JsonObject> stored(ClusterKey key) {

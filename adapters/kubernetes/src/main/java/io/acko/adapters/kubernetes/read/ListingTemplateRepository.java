@@ -7,12 +7,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 
 /** Reads each template from the API server on demand, for the CLI. */
-public final class ListingTemplateRepository implements TemplateRepository {
-  private final UncachedReader reader;
-
-  public ListingTemplateRepository(UncachedReader reader) {
-    this.reader = reader;
-  }
+public record ListingTemplateRepository(UncachedReader reader) implements TemplateRepository {
 
   @Override
   public ReadResult<JsonObject> template(String name) {

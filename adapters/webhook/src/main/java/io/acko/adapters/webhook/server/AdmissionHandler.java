@@ -13,15 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Dispatches admission requests to {@link AdmitResource}. Always returns a response. */
-public final class AdmissionHandler {
+public record AdmissionHandler(AdmitResource admission) {
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
   private static final String SCALE = "scale";
-
-  private final AdmitResource admission;
-
-  public AdmissionHandler(AdmitResource admission) {
-    this.admission = admission;
-  }
 
   AdmissionResponse handle(WebhookPath target, ReviewRequest review) {
     try {
