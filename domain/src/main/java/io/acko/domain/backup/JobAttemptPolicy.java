@@ -24,13 +24,13 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.JobAttempts;
 import java.time.Duration;
@@ -469,7 +469,7 @@ final class JobAttemptPolicy {
         .job()
         .filter(job -> job.text("metadata", "deletionTimestamp").isEmpty())
         .stream()
-        .<BackupWrite>map(job -> new BackupWrite.DeleteJob(name, new Uid(uidOf(job))))
+        .<BackupWrite>map(job -> new BackupWrite.DeleteJob(name, ObservedObject.uidOf(job)))
         .toList();
   }
 
@@ -518,11 +518,7 @@ final class JobAttemptPolicy {
 
   private static boolean isOwnedBy(JsonObject pod, JsonObject job) {
     return pod.map("metadata").list("ownerReferences").maps().stream()
-        .anyMatch(owner -> owner.text("uid").equals(Optional.of(uidOf(job))));
-  }
-
-  private static String uidOf(JsonObject object) {
-    return object.text("metadata", "uid").orElse("");
+        .anyMatch(owner -> owner.text("uid").equals(Optional.of(ObservedObject.uidOf(job).text())));
   }
 
   private static String nameOf(JsonObject object) {
