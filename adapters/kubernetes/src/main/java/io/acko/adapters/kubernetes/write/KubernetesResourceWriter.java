@@ -36,8 +36,7 @@ import java.util.Optional;
  * Executes each step as a write with a precondition, so that a stale cache cannot cause a change.
  */
 public record KubernetesResourceWriter(
-    RestClient api, KubernetesFailureMapper mapper, String fieldManager)
-    implements ResourceWriter {
+    RestClient api, KubernetesFailureMapper mapper, String fieldManager) implements ResourceWriter {
   /**
    * No object ever has this resource version. An apply with it creates a missing object and
    * conflicts with an existing one, instead of adopting it.

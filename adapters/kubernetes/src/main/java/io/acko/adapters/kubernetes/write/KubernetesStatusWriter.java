@@ -26,8 +26,7 @@ import java.util.function.Supplier;
  * error would stay in the status, and every reconcile would try to correct it.
  */
 public record KubernetesStatusWriter(
-    RestClient api, KubernetesFailureMapper mapper, String fieldManager)
-    implements StatusWriter {
+    RestClient api, KubernetesFailureMapper mapper, String fieldManager) implements StatusWriter {
 
   @Override
   public StepOutcome update(
