@@ -40,7 +40,10 @@ public final class ChangeRiskAnalyzer {
         impact -> impact.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
     List<NamespaceDurability> now = storageOf(before);
     for (NamespaceDurability data : now) {
-      if (data.replicas() == 1) {
+      // Running nodes get a higher factor before any of them stops.
+      boolean getsReplicas =
+          before.size() > 1 && storageOf(desired).stream().anyMatch(data::hasFewerReplicasThan);
+      if (data.replicas() == 1 && !getsReplicas) {
         removals(data, select(pods, PodImpact.Action.REMOVE));
         restarts(data, select(pods, PodImpact.Action.RESTART));
       }

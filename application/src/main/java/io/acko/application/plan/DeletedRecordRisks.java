@@ -50,7 +50,7 @@ public final class DeletedRecordRisks {
       // The ID of a change differs between a simulated and a real cluster.
       return risks(
           kept,
-          "lacks the pods or the room for all replicas during a refill, so the pods keep their storage and deleted records can return. Add a pod first. Without it, a crash during a refill can lose records"
+          "lacks the pods or the room for all replicas during a refill, so the pods keep their storage and deleted records can return. Add a pod first. If you force the refill instead, a crash during it can lose records"
               + (simulated
                   ? ""
                   : ". Before you apply the change, " + DataLossOverride.of(resource).hint(kept)));

@@ -200,6 +200,17 @@ class PlanClusterTest {
   }
 
   @Test
+  void restartThatComesAfterASecondReplicaHasNoRisk() {
+    UnaryOperator<JsonObject> single =
+        config -> namespace(config, "replication-factor", JsonValue.of(1));
+
+    ChangePreview preview = preview(running(spec(3, single), 3, 3), Clusters.spec(3));
+
+    assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.RESTART);
+    assertThat(preview.risks()).isEmpty();
+  }
+
+  @Test
   void dynamicParameterNeedsRestartUnlessEnabled() {
     UnaryOperator<JsonObject> change =
         config -> service(config, "proto-fd-max", JsonValue.of(20000));

@@ -1,12 +1,14 @@
 package io.acko.domain.disruption;
 
 import io.acko.domain.aerospike.config.PairedNodeIds;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,14 +16,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks that the Aerospike nodes have capacity for the data of a removed node, or for more
- * replicas.
+ * Checks that the Aerospike nodes have capacity for the data of a removed node, for more replicas,
+ * or for their own data with smaller storage.
  */
 public final class CapacityChecks {
   /** Partitions are distributed randomly, so a node may get 10% more than its even share. */
   private static final double UNEVENNESS = 1.1;
 
   private static final double PERCENT = 100;
+
+  private static final String THRESHOLD_REACHED =
+      "would reach %s without %s, and evict records; keep more pods, or use"
+          + " spec.enableDynamicConfigUpdate to raise that threshold or set it to 0, while no other"
+          + " change needs a restart";
+  private static final String CUTOFF_IN_EFFECT =
+      "has evicted records, and a server that starts drops all that expire before %s; wait until"
+          + " then, or run asinfo -v 'eviction-reset:namespace=%s' in one pod";
 
   private CapacityChecks() {}
 
@@ -57,30 +67,47 @@ public final class CapacityChecks {
                     + namespace);
   }
 
+  static List<String> checkNoRecordsEvicted(SafetyContext context) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : NamespaceHealthChecks.names(context)) {
+      evictionWhileAway(context, name)
+          .or(() -> evictionOnReturn(context, name))
+          .filter(_ -> NamespacePresence.isInSpec(context, name))
+          .ifPresent(risk -> risks.put(name, "namespace " + name + " " + risk));
+    }
+    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+  }
+
   /**
    * The other nodes restore the replication factor as soon as a node has left, even if it returns.
    * One that reaches an eviction threshold makes all of them delete records that have a TTL.
    */
-  static List<String> checkEvictionThresholds(SafetyContext context) {
-    SortedMap<String, String> risks = new TreeMap<>();
-    for (String name : NamespaceHealthChecks.names(context)) {
-      List<String> holders = NamespacePresence.podsWithNamespace(context, context.members(), name);
-      List<String> staying =
-          holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
-      int replicas = replicas(context, name);
-      // With one replica nothing is copied, and with one on every node nothing is missing.
-      if (replicas > 1 && replicas < holders.size() && staying.size() < holders.size()) {
-        reachedThreshold(
-                context,
-                name,
-                staying,
-                1.0 / Math.max(replicas, shares(context, staying, replicas)))
-            .filter(_ -> NamespacePresence.isInSpec(context, name))
-            .ifPresent(
-                threshold -> risks.put(name, describeEviction(name, threshold, context.targets())));
-      }
+  private static Optional<String> evictionWhileAway(SafetyContext context, String name) {
+    List<String> holders = NamespacePresence.podsWithNamespace(context, context.members(), name);
+    List<String> staying =
+        holders.stream().filter(pod -> !context.targets().contains(pod)).toList();
+    int replicas = replicas(context, name);
+    // With one replica nothing is copied, and with one on every node nothing is missing.
+    if (replicas == 1 || replicas >= holders.size() || staying.size() == holders.size()) {
+      return Optional.empty();
     }
-    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+    double share = 1.0 / Math.max(replicas, shares(context, staying, replicas));
+    return reachedThreshold(context, name, staying, share)
+        .map(
+            threshold ->
+                THRESHOLD_REACHED.formatted(threshold, String.join(", ", context.targets())));
+  }
+
+  /**
+   * A server that starts applies the cutoff of the last eviction again, also to records that were
+   * written after it: when it loads its files, or to those that it has received by then (8.1.2).
+   */
+  private static Optional<String> evictionOnReturn(SafetyContext context, String name) {
+    return storages(context, context.members(), name).stream()
+        .map(ObservedStorageUsage::evictionCutoff)
+        .max(Instant::compareTo)
+        .filter(cutoff -> context.targetsReturn() && cutoff.isAfter(context.now()))
+        .map(cutoff -> CUTOFF_IN_EFFECT.formatted(cutoff, name));
   }
 
   /**
@@ -114,17 +141,6 @@ public final class CapacityChecks {
       }
     }
     return Optional.empty();
-  }
-
-  private static String describeEviction(String namespace, String threshold, List<String> pods) {
-    return "namespace "
-        + namespace
-        + " would reach "
-        + threshold
-        + " without "
-        + String.join(", ", pods)
-        + ", and evict records; add pods, or use spec.enableDynamicConfigUpdate to raise that threshold"
-        + " or set it to 0, while no other change needs a restart";
   }
 
   private static boolean reaches(
@@ -168,7 +184,6 @@ public final class CapacityChecks {
    * their current storage count, because the factor takes effect before the rest of the spec.
    */
   public static List<String> checkMoreReplicas(SafetyContext context) {
-
     return ReplicationFactors.of(context.spec()).byNamespace().entrySet().stream()
         .flatMap(one -> checkMoreReplicas(context, one.getKey(), one.getValue()))
         .toList();
@@ -212,6 +227,39 @@ public final class CapacityChecks {
             pod ->
                 "%s has insufficient or unknown free capacity for replication factor %d in namespace %s"
                     .formatted(pod, factor, namespace));
+  }
+
+  /** Returns whether the spec gives the namespace an eviction threshold. */
+  public static boolean mayEvict(SafetyContext context, String namespace) {
+    return context.spec().racks().stream()
+        .flatMap(rack -> DesiredCapacity.of(context, rack, namespace).stream())
+        .anyMatch(DesiredCapacity::hasEvictionThreshold);
+  }
+
+  /** Returns the namespaces that the spec shrinks until a node would evict or stop writes. */
+  public static Stream<String> tooSmall(SafetyContext context) {
+    // Comparing hashes saves rendering the configuration in each reconcile of an idle cluster.
+    List<String> current = ServerConfig.ofRacks(context.spec()).map(ServerConfig::hash).toList();
+    return context.observed().pods().stream()
+        .filter(pod -> !current.contains(pod.runningHash()))
+        .flatMap(
+            pod ->
+                NamespaceHealthChecks.names(context).stream()
+                    .filter(name -> isTooSmall(context, pod.name(), name)));
+  }
+
+  /** Uses the mean, because a node also holds the records of another while that one restarts. */
+  private static boolean isTooSmall(SafetyContext context, String pod, String namespace) {
+    long running =
+        storage(context, pod, namespace).map(ObservedStorageUsage::configuredBytes).orElse(0L);
+    long used =
+        storages(context, context.members(), namespace).stream()
+            .mapToLong(node -> node.usedBytes().known().orElse(0L))
+            .sum();
+    return DesiredCapacity.of(context, pod, namespace)
+        .filter(desired -> desired.bytes() > 0 && desired.bytes() < running)
+        .filter(desired -> used * UNEVENNESS / context.members().size() >= desired.limitBytes())
+        .isPresent();
   }
 
   /**

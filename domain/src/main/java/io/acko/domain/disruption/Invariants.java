@@ -1,6 +1,5 @@
 package io.acko.domain.disruption;
 
-import static io.acko.domain.disruption.SafetyCheck.BELOW_EVICTION_THRESHOLDS;
 import static io.acko.domain.disruption.SafetyCheck.DATA_PERSISTED;
 import static io.acko.domain.disruption.SafetyCheck.ENOUGH_CAPACITY;
 import static io.acko.domain.disruption.SafetyCheck.ENOUGH_NODES;
@@ -21,6 +20,7 @@ import static io.acko.domain.disruption.SafetyCheck.NO_CLOCK_SKEW;
 import static io.acko.domain.disruption.SafetyCheck.NO_EPHEMERAL_DATA;
 import static io.acko.domain.disruption.SafetyCheck.NO_MIGRATIONS;
 import static io.acko.domain.disruption.SafetyCheck.NO_OTHER_DISRUPTION;
+import static io.acko.domain.disruption.SafetyCheck.NO_RECORDS_EVICTED;
 import static io.acko.domain.disruption.SafetyCheck.NO_STOP_WRITES;
 import static io.acko.domain.disruption.SafetyCheck.OTHER_PODS_READY;
 import static io.acko.domain.disruption.SafetyCheck.REBALANCED;
@@ -110,7 +110,7 @@ final class Invariants {
   /** Every acknowledged write keeps a copy, unless the user has consented to its loss. */
   private void currentCopySurvives() {
     if (effect.takesCopyAway()) {
-      require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, BELOW_EVICTION_THRESHOLDS);
+      require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, NO_RECORDS_EVICTED);
     }
     if (shrinksCluster()) {
       require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);
@@ -124,7 +124,7 @@ final class Invariants {
       require(WAS_REPLICATED);
     }
     if (effect.returns() == Returns.ON_RESUME && effect.reliesOnCluster()) {
-      require(DATA_PERSISTED, METADATA_PERSISTED);
+      require(DATA_PERSISTED, METADATA_PERSISTED, NO_RECORDS_EVICTED);
     }
   }
 

@@ -131,7 +131,7 @@ final class NamespaceHealthChecks {
               > 1) {
         risks.put(
             name,
-            "namespace %s has replication factor 1, so an update of a record on %s can be lost while the pod is down; raise replication-factor, or stop the writers"
+            "namespace %s has replication factor 1, so an update of a record on %s can be lost while the pod is down; raise replication-factor, or stop the writers before you accept the loss"
                 .formatted(name, String.join(", ", context.targets())));
       }
     }
@@ -189,9 +189,20 @@ final class NamespaceHealthChecks {
                   || context.effect().returns() == Effect.Returns.WITH_VOLUMES
               ? lastReplica(context, name, factor)
               : removedNamespace(context, name);
-      risk.ifPresent(text -> risks.put(name, "namespace " + name + text));
+      risk.filter(_ -> !context.dataLossOverride().covers(name))
+          .ifPresent(text -> risks.put(name, "namespace " + name + text));
     }
-    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+    return risks.isEmpty() || awaitsOtherNodes(context)
+        ? List.copyOf(risks.values())
+        : context.dataLossOverride().failures(risks);
+  }
+
+  /** Consent does not shorten such a wait, and the risk usually ends with it. */
+  private static boolean awaitsOtherNodes(SafetyContext context) {
+    return context.effect().stops() == Effect.Stops.MEMBER
+        && !context.effect().endsStall()
+        && !(PodChecks.checkOtherPodsReady(context).isEmpty()
+            && MembershipChecks.migrations(context).isEmpty());
   }
 
   private static Optional<String> lastReplica(

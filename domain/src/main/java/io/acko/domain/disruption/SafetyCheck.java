@@ -95,8 +95,8 @@ public enum SafetyCheck {
   REPLICA_AVAILABLE(Reason.LAST_REPLICA, NamespaceHealthChecks::checkReplicaAvailable),
   /** No write that a replica without free blocks has rejected would be lost. */
   REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, IncompleteReplicas::check),
-  /** The other nodes stay below their eviction thresholds, or the user accepts data loss. */
-  BELOW_EVICTION_THRESHOLDS(Reason.CAPACITY_THRESHOLD, CapacityChecks::checkEvictionThresholds),
+  /** No node evicts records while the pods are away or start, or the user accepts data loss. */
+  NO_RECORDS_EVICTED(Reason.CAPACITY_THRESHOLD, CapacityChecks::checkNoRecordsEvicted),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
   DATA_PERSISTED(Reason.DATA_NOT_PERSISTED, NamespaceHealthChecks::checkPersisted),
   /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */

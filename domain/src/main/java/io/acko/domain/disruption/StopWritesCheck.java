@@ -1,16 +1,12 @@
 package io.acko.domain.disruption;
 
-import io.acko.domain.aerospike.conffile.ConfBlock;
-import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +37,6 @@ final class StopWritesCheck {
      * migrations added to memory. {@link CapacityChecks} covers the storage limits.
      */
     boolean isFull() {
-
       return namespace.isFull()
           || storage().indexesPercent() >= 100
           || storage().memoryHeadroom(info.host().freeMemoryPercent()) < 0;
@@ -117,7 +112,9 @@ final class StopWritesCheck {
     return nodes.stream()
         .anyMatch(
             node ->
-                desired(context, node).filter(block -> addsRoom(node, block)).isPresent()
+                DesiredCapacity.of(context, node.pod(), node.name())
+                        .filter(desired -> addsRoom(node, desired))
+                        .isPresent()
                     || addsMemory(context, node)
                     // A server reads the size of an expanded raw device only at startup.
                     || (node.storage().devices() > 0
@@ -127,41 +124,17 @@ final class StopWritesCheck {
                             .isPresent()));
   }
 
-  private static boolean addsRoom(Node node, ConfBlock desired) {
+  private static boolean addsRoom(Node node, DesiredCapacity desired) {
     ObservedStorageUsage storage = node.storage();
-    long files = count(desired, "file");
-    long bytes =
-        files > 0
-            ? files * CapacitySetting.FILE_SIZE.in(desired)
-            : CapacitySetting.DATA_SIZE.in(desired);
-    long running =
-        storage.files() > 0
-            ? storage.files() * storage.settings().getOrDefault(CapacitySetting.FILE_SIZE, 0L)
-            : storage.settings().getOrDefault(CapacitySetting.DATA_SIZE, 0L);
+    long bytes = desired.bytes();
+    long running = storage.configuredBytes();
     if (running > 0 && bytes > 0 && bytes != running) {
       return bytes > running || lacksMemory(node);
     }
-    return count(desired, "device") > storage.devices()
+    return desired.count("device") > storage.devices()
         || storage.settings().entrySet().stream()
-            .anyMatch(one -> one.getKey().addsRoom(one.getValue(), one.getKey().in(desired)));
-  }
-
-  private static long count(ConfBlock namespace, String setting) {
-    return namespace.block("storage-engine").stream()
-        .flatMap(engine -> engine.settings(setting))
-        .count();
-  }
-
-  private static Optional<ConfBlock> desired(SafetyContext context, Node node) {
-    ClusterSpec spec = context.spec();
-    return context.pod(node.pod()).flatMap(pod -> spec.rack(pod.rack())).stream()
-        .map(
-            rack ->
-                ServerConfig.of(spec, rack)
-                    .withoutSeeds(context.observed().resource().names(), spec))
-        .flatMap(conf -> conf.blocks("namespace").stream())
-        .filter(block -> block.label().equals(List.of(node.name())))
-        .findFirst();
+            .anyMatch(
+                one -> one.getKey().addsRoom(one.getValue(), one.getKey().in(desired.namespace())));
   }
 
   private static boolean addsMemory(SafetyContext context, Node node) {

@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Pattern IDS =
       Pattern.compile("null|[0-9A-Fa-f]{1,16}+(,[0-9A-Fa-f]{1,16}+){0,255}+");
+
+  /** The server counts expiration times in seconds from this instant. */
+  private static final Instant SERVER_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
 
   /** Operations that delete a record, also in a background query, count as its last bin. */
   private static final List<String> DELETES =
@@ -117,6 +121,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         indexed("file", "").size(),
         indexed("device", "").size(),
         Collections.unmodifiableSortedMap(settings),
+        SERVER_EPOCH.plusSeconds(number("smd_evict_void_time").known().orElse(0)),
         fullSets);
   }
 

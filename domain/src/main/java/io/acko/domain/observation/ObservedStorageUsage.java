@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,6 +20,8 @@ import java.util.SortedMap;
  * @param files the number of files
  * @param devices the number of raw devices
  * @param settings the parameters that the node reported
+ * @param evictionCutoff the expiration time up to which records were last evicted; long past if
+ *     none were
  * @param fullSets the sets that have reached {@code stop-writes-count} or {@code stop-writes-size}
  */
 public record ObservedStorageUsage(
@@ -34,6 +37,7 @@ public record ObservedStorageUsage(
     int files,
     int devices,
     SortedMap<CapacitySetting, Long> settings,
+    Instant evictionCutoff,
     List<String> fullSets) {
   private static final long BLOCK_BYTES = 8L << 20;
 
@@ -50,6 +54,13 @@ public record ObservedStorageUsage(
     return Optional.ofNullable(settings.get(threshold))
         .filter(
             percent -> percent > 0 && settings.getOrDefault(CapacitySetting.NSUP_PERIOD, 0L) > 0);
+  }
+
+  /** Returns the size that its files or its memory are configured to have; 0 for raw devices. */
+  public long configuredBytes() {
+    return files > 0
+        ? files * settings.getOrDefault(CapacitySetting.FILE_SIZE, 0L)
+        : settings.getOrDefault(CapacitySetting.DATA_SIZE, 0L);
   }
 
   /** The server keeps these blocks of each file, device or stripe for defragmentation. */

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param last the last attempt
  * @param backoff its own backoff, over consecutive attempts with this kind of outcome
  * @param breakerBackoff when the breaker's backoff ends, if the breaker has counted the failure. A
- *     write of the spec then waits for this instead of its own backoff
+ *     write of the spec then waits for this instead of its own backoff. For a write that fails
+ *     during that backoff, it is the end of a delay of its own
  */
 public record WriteRetry(
     ReconcilePlan.Attempt last, Retry backoff, Optional<Instant> breakerBackoff) {

@@ -31,9 +31,9 @@ import java.util.Set;
  *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are released if the
  *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
  *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
- *       the first phase starts again. For a rolling restart, scale-down or hibernation, the delay
- *       begins with the first reading of the cluster key, so it overlaps with migrations (ADR
- *       0078).
+ *       the first phase starts again. The delay usually begins with the first reading of the
+ *       cluster key, so it overlaps with migrations (ADR 0078). {@link DisruptionCheckResult} has
+ *       the exceptions.
  * </ol>
  *
  * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s

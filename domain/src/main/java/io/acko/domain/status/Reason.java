@@ -102,8 +102,8 @@ public enum Reason implements ApiEnum {
   CAPACITY_THRESHOLD(
       "CapacityThreshold",
       Category.BLOCKED,
-      "without the pod, the other Aerospike nodes would reach an eviction threshold and delete records that have a TTL",
-      "add pods, raise the threshold with spec.enableDynamicConfigUpdate, or list the namespace in spec.lifecycle.cacheNamespaces"),
+      "the Aerospike nodes would evict records that have a TTL, because they reach a threshold without the pod or repeat an earlier eviction when it starts",
+      "follow the message, or list the namespace in spec.lifecycle.cacheNamespaces"),
   TOO_MANY_NODES_LOST(
       "TooManyNodesLost",
       Category.BLOCKED,

@@ -206,7 +206,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.MIN_TWO_NODES,
             SafetyCheck.VOLUMES_EXCLUSIVE,
             SafetyCheck.REPLICAS_COMPLETE,
-            SafetyCheck.BELOW_EVICTION_THRESHOLDS,
+            SafetyCheck.NO_RECORDS_EVICTED,
             SafetyCheck.CANARY_APPROVED,
             SafetyCheck.LOSS_HISTORY_KNOWN,
             SafetyCheck.ISOLATED_NODE_EMPTY,

@@ -160,6 +160,12 @@ class DisruptionGuardTest {
         .contains("namespace cache has replication factor 1")
         .contains(DataLossOverride.ANNOTATION)
         .doesNotContain("namespace test");
+    TestCluster waiting = cluster.copy();
+    waiting.pod("demo-0-0").down("starting");
+    assertThat(text(waiting, LAST_RESTARTS))
+        .as("consent would not end the wait for another pod")
+        .contains("namespace cache has replication factor 1")
+        .doesNotContain(DataLossOverride.ANNOTATION);
 
     cluster.allowDataLoss("test, orders");
     assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.REPLICA_AVAILABLE);

@@ -67,7 +67,7 @@ final class RefillRules {
             id + "-without-spare-node",
             path,
             "'{}' restarts the pods with their storage kept, so deleted records can return, because namespace {} has no more pods than replicas",
-            "raise spec.size above its replication-factor, or allow data loss with the command that acko plan prints",
+            "raise spec.size above its replication-factor, or allow data loss with the command that acko plan prints for the live cluster",
             input ->
                 requests
                     .apply(input)

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.CapacityChecks;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
@@ -15,14 +16,15 @@ import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.status.Reason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, reverts larger or added files that a pod may use, or
- * lowers its replication factor to 1 during a scale-down.
+ * during hibernation or with one replica, reverts larger or added files that a pod may use, leaves
+ * too little room for its records, or lowers its replication factor to 1 during a scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
@@ -31,11 +33,17 @@ import java.util.stream.Stream;
 public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static final String DROPPED = "may hold data but was removed from the spec. Add it back";
   private static final String MOVED =
-      "may not find its data after hibernation. Change its storage only while the "
-          + "cluster is running, and let that rolling restart finish before hibernating";
+      "may not find its data after hibernation. Take back the last change of its storage or racks,"
+          + " and complete it while the cluster is running";
   private static final String ONLY_REPLICA_MOVED =
       "has replication factor 1, and a pod that restarts with the new storage settings would not "
           + "find its records. Revert them until the cluster is Ready with two replicas";
+  private static final String TOO_SMALL =
+      "would reach an eviction threshold or stop-writes with the smaller data-size or filesize."
+          + " Keep its size until you have deleted records or added pods";
+  private static final String ROOM_UNKNOWN =
+      "may evict records with a higher replication factor. Keep the factor until the cluster has"
+          + " resumed, so that its usage is known";
   private static final String SINGLE_REPLICA =
       "would have replication factor 1 during a scale-down, so each removed pod "
           + "would take its records with it. Keep the replication factor at 2 or more"
@@ -51,6 +59,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .or(() -> reverted(context))
+        .or(() -> unlessOverridden(context, CapacityChecks.tooSmall(context.safety()), TOO_SMALL))
+        .or(() -> unlessOverridden(context, raisedWhileHibernated(context), ROOM_UNKNOWN))
         .orElseGet(PolicyResult.InSync::new);
   }
 
@@ -65,7 +75,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static Optional<PolicyResult> unlessOverridden(
       ReconcileContext context, Stream<String> namespaces, String why) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    List<String> names = namespaces.filter(name -> !consent.covers(name)).toList();
+    List<String> names = namespaces.filter(name -> !consent.covers(name)).distinct().toList();
     return names.stream()
         .findFirst()
         .map(name -> "The spec is not applied: namespace " + name + " " + why + " or, ")
@@ -83,12 +93,20 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** The safety checks would catch this too, but only after the second replicas are gone. */
   private static Stream<String> reducedToOneReplica(ReconcileContext context) {
     return context.topology().statefulSets().stream()
-                .allMatch(set -> set.replicas() <= set.target())
+                .allMatch(set -> set.replicasIncludingHibernated() <= set.target())
             || SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())
         ? Stream.empty()
         : files(context)
             .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)
             .filter(name -> mayHaveRecords(context, name));
+  }
+
+  /** {@code ReplicationFactorPolicy} checks the room for more replicas only on running nodes. */
+  private static Stream<String> raisedWhileHibernated(ReconcileContext context) {
+    return context.operatorState().hibernation().stream()
+        .flatMap(_ -> files(context))
+        .flatMap(file -> ReplicationFactors.of(context.spec()).raisedFrom(file))
+        .filter(name -> CapacityChecks.mayEvict(context.safety(), name));
   }
 
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
@@ -142,10 +160,18 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             before ->
                 runsAThirdConfiguration(context, before)
                     ? names(context.spec()).stream()
-                    : NonPersistentNamespaces.compare(
-                        before, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo)
-                        .keySet()
-                        .stream());
+                    : movedSince(context, before));
+  }
+
+  /** A cluster can hibernate during a change, which only its ConfigMaps then show. */
+  private static Stream<String> movedSince(ReconcileContext context, ClusterSpec applied) {
+    Map<String, String> risks =
+        NonPersistentNamespaces.compare(
+            applied, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo);
+    return Stream.concat(
+        risks.keySet().stream(),
+        context.operatorState().hibernation().stream()
+            .flatMap(_ -> RevertedStorage.fromConfigMaps(context.observed(), applied)));
   }
 
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */

@@ -162,6 +162,12 @@ public record NamespaceStorage(
         && fileSize.flatMap(old -> next.fileSize.filter(now -> now.compareTo(old) < 0)).isPresent();
   }
 
+  /** Returns whether {@code next} is the same namespace with a file that is missing or smaller. */
+  boolean losesFilesIn(NamespaceStorage next) {
+    return name.equals(next.name)
+        && (isTruncatedBy(next) || filesMissingFrom(next.files).findAny().isPresent());
+  }
+
   /** Returns the files written this way that a pod reads when it starts with {@code next}. */
   public List<StorageLocation> filesReadBy(NamespaceStorage next) {
     return files.stream()
