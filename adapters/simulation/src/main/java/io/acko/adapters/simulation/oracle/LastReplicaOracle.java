@@ -32,6 +32,9 @@ public final class LastReplicaOracle implements Oracle {
   /** A hibernating pod keeps its data on its PVC. */
   private final HibernationTracker hibernation = new HibernationTracker();
 
+  /** The UIDs of the pods that the operator has removed. Their servers may run a little longer. */
+  private final Set<String> stopping = new TreeSet<>();
+
   public LastReplicaOracle(
       ObjectStore store,
       SimulatedAerospike aerospike,
@@ -72,6 +75,7 @@ public final class LastReplicaOracle implements Oracle {
   }
 
   private void disrupted(StoredObject pod, boolean returns) {
+    stopping.add(pod.uid().text());
     List<String> missing = lastReplicasOn(pod, StoreWriter.OPERATOR, returns);
     if (!missing.isEmpty()) {
       violations.report(
@@ -100,6 +104,7 @@ public final class LastReplicaOracle implements Oracle {
     }
     List<Server> others =
         store.list(Kinds.POD).stream()
+            .filter(other -> !other.terminating() || !stopping.contains(other.uid().text()))
             .flatMap(other -> aerospike.server(other.key()).stream())
             .filter(other -> other != server.get() && other.isRunning())
             .toList();

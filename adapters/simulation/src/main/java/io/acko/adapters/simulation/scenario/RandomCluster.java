@@ -71,7 +71,7 @@ final class RandomCluster {
         .expiration(flag("expiration", 0.5))
         .dynamicConfig(flag("dynamic config", 0.3))
         .podManagement(flag("ordered", 0.3) ? "OrderedReady" : "Parallel");
-    env.user().acceptLossOfOnlyReplica();
+    env.user().acceptLossOfOnlyReplica(true);
     // Most reconciles during a change are polls, so these two make a run much cheaper.
     if (flag("slow polls", 0.75)) {
       env.operator().setPollInterval(SLOW_POLL_INTERVAL);
@@ -95,8 +95,13 @@ final class RandomCluster {
 
   /** Creates the cluster without faults and starts the client. Some runs come close to evicting. */
   void create(HistoryLoad load) {
+    create(load, /* evictionProbability= */ 0.2);
+  }
+
+  /** Like {@link #create(HistoryLoad)}, with this probability of an eviction threshold. */
+  void create(HistoryLoad load, double evictionProbability) {
     boolean evicts =
-        flag("evicts", 0.2)
+        flag("evicts", evictionProbability)
             && spec.replicationFactor() > 1
             && spec.size() > spec.replicationFactor();
     if (evicts) {
@@ -106,12 +111,24 @@ final class RandomCluster {
     env.operator().start();
     env.user().applySpec();
     env.engine().runUntil(() -> env.user().isInPhase(ClusterPhase.COMPLETED), CREATION);
+    chooseEarlierEviction();
     load.begin();
     if (evicts) {
       load.addEvictable(EVICTABLE_RECORDS);
       fillTo(
           scheduler.number("cluster", "used percent", 6 + random.nextInt(5), 10),
           load.client().acknowledged());
+    }
+  }
+
+  /** Leaves the cutoff of an eviction that took the records with less than a day to live. */
+  private void chooseEarlierEviction() {
+    boolean drawn = env.engine().seed().stream("earlier-eviction").happens(0.05);
+    if (scheduler.flag("cluster", "has evicted", drawn)) {
+      env.user().pods().stream()
+          .findFirst()
+          .ifPresent(
+              pod -> env.aerospike().info(pod.key(), "eviction-reset:namespace=test;ttl=86400"));
     }
   }
 

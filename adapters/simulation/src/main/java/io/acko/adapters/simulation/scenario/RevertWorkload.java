@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /**
  * Searches for deadlocks. On Kubernetes nodes with room for one pod each, the user makes
  * overlapping edits that cannot complete and reverts them. The user then does only what the status
- * asks for.
+ * asks for. Some runs are a {@link StorageEditWorkload} instead.
  */
 final class RevertWorkload {
   private static final Duration CREATION = Duration.ofMinutes(5);
@@ -56,7 +56,12 @@ final class RevertWorkload {
   }
 
   static void run(SimulationEnvironment env, HistoryLoad load) {
-    new RevertWorkload(env).run(load);
+    boolean drawn = env.engine().seed().stream("kind-of-edits").happens(0.4);
+    if (env.faultScheduler().flag("edits", "of the storage", drawn)) {
+      StorageEditWorkload.run(env, load);
+    } else {
+      new RevertWorkload(env).run(load);
+    }
   }
 
   private void run(HistoryLoad load) {

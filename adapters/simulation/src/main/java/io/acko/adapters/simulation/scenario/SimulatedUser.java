@@ -75,9 +75,9 @@ public final class SimulatedUser {
     }
   }
 
-  /** Once a spec has had one replica, accepts data loss whenever a change waits for that. */
-  void acceptLossOfOnlyReplica() {
-    acceptsLossOfOnlyReplica = true;
+  /** Sets whether, once a spec has had one replica, the user accepts every data loss on request. */
+  void acceptLossOfOnlyReplica(boolean accepts) {
+    acceptsLossOfOnlyReplica = accepts;
   }
 
   /** Accepts data loss in these namespaces for the current change only. */

@@ -92,8 +92,9 @@ public final class Simulation implements OperatorListener {
     HistoryLoad load = new HistoryLoad(env, oracles);
     DurabilityOracle writes = new DurabilityOracle(load.client(), oracles.violations());
     load.beginWhenReady();
-    runWorkload(load);
     StatusFollower user = new StatusFollower(env);
+    user.runInfoCommands();
+    runWorkload(load);
     user.deleteStalePvcs();
     user.decideScaleDowns(load::hasLostWrites);
     stopFaults();

@@ -17,6 +17,8 @@ public final class SpecBuilder {
   private JsonObject storageEngine = JsonObject.EMPTY;
   private int racks;
   private int storageFactor = 1;
+  private long extraBytes;
+  private int rackWithOwnFiles;
   private int replicationFactor = 2;
   private boolean batches;
   private boolean zones;
@@ -234,6 +236,18 @@ public final class SpecBuilder {
     return this;
   }
 
+  /** Adds to the size of each namespace's file or memory, but not of the PVCs; may be negative. */
+  SpecBuilder extraBytes(long bytes) {
+    extraBytes = bytes;
+    return this;
+  }
+
+  /** Gives the data files of the rack with this ID other names. */
+  SpecBuilder rackWithOwnFiles(int id) {
+    rackWithOwnFiles = id;
+    return this;
+  }
+
   /** Removes the pod labels. */
   public SpecBuilder withoutLabels() {
     labels.clear();
@@ -403,6 +417,11 @@ public final class SpecBuilder {
                 id ->
                     JsonObject.build()
                         .put("id", id)
+                        .putUnlessEmpty(
+                            "aerospikeConfig",
+                            id == rackWithOwnFiles
+                                ? JsonObject.of("namespaces", namespaceList("-own.dat"))
+                                : JsonObject.EMPTY)
                         .putText(
                             "zone",
                             Optional.of(NodeCapacity.EMPTY_ZONE)
@@ -428,13 +447,17 @@ public final class SpecBuilder {
         .build();
   }
 
-  private JsonObject namespace(String name) {
+  private JsonArray namespaceList(String fileSuffix) {
+    return JsonArray.of(namespaces.stream().map(name -> namespace(name, fileSuffix)).toList());
+  }
+
+  private JsonObject namespace(String name, String fileSuffix) {
     return JsonObject.build()
         .put("name", name)
         .put("replication-factor", Math.min(size, replicationFactor))
         .put("nsup-period", Optional.<JsonValue>of(JsonValue.of(10)).filter(_ -> expiration))
         .putText("conflict-resolution-policy", Optional.of("generation").filter(_ -> byGeneration))
-        .put("storage-engine", engine(name).overlaidBy(storageEngine))
+        .put("storage-engine", engine(name + fileSuffix).overlaidBy(storageEngine))
         .build();
   }
 
@@ -449,7 +472,7 @@ public final class SpecBuilder {
                     .build())
             .putUnlessEmpty("logging", logging())
             .put("network", network())
-            .put("namespaces", JsonArray.of(namespaces.stream().map(this::namespace).toList()))
+            .put("namespaces", namespaceList(".dat"))
             .build();
     return enterprise ? config.with("xdr", JsonObject.EMPTY) : config;
   }
@@ -474,14 +497,17 @@ public final class SpecBuilder {
         .build();
   }
 
-  private JsonObject engine(String name) {
+  private JsonObject engine(String file) {
     return pvcs
         ? JsonObject.build()
             .put("type", "device")
-            .put("file", "/opt/aerospike/data/" + name + ".dat")
-            .put("filesize", storageFactor * 4_294_967_296L)
+            .put("file", "/opt/aerospike/data/" + file)
+            .put("filesize", storageFactor * 4_294_967_296L + extraBytes)
             .build()
-        : JsonObject.build().put("type", "memory").put("data-size", 1_073_741_824L).build();
+        : JsonObject.build()
+            .put("type", "memory")
+            .put("data-size", 1_073_741_824L + extraBytes)
+            .build();
   }
 
   private JsonObject storage() {

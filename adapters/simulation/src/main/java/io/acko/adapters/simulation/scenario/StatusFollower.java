@@ -29,6 +29,7 @@ final class StatusFollower {
       Pattern.compile("(?:raising|loss with) (spec\\.rackConfig\\.maxIgnorablePods)");
   private static final Pattern NODE =
       Pattern.compile("provide a Kubernetes node and volumes for ([\\w-]+)");
+  private static final Pattern INFO_COMMAND = Pattern.compile("asinfo -v '([^']+)'");
 
   private final SimulationEnvironment env;
   private String previous = "";
@@ -63,6 +64,19 @@ final class StatusFollower {
         .filter(pvc -> env.user().pods().stream().noneMatch(pod -> pod.pvcNames().contains(pvc)))
         .forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
     env.engine().after(PVC_INTERVAL, this::deleteStalePvcs);
+  }
+
+  /** Sends each info command that the status advises to one node, until the run ends. */
+  void runInfoCommands() {
+    blocked()
+        .flatMap(blocked -> find(INFO_COMMAND, blocked.message()))
+        .ifPresent(
+            command ->
+                env.user().pods().stream()
+                    .filter(pod -> pod.pod().ready())
+                    .findFirst()
+                    .ifPresent(pod -> env.aerospike().info(pod.key(), command)));
+    env.engine().after(READ_INTERVAL, this::runInfoCommands);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -21,15 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes that once lost or reverted writes, under the client and oracles of the random runs. */
 class HistoryScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final Duration A_WHILE = Duration.ofMinutes(3);
+  private static final long HALF_GIB = 512L << 20;
 
   private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 300);
   private final OracleSet oracles = new OracleSet(env);
@@ -137,6 +144,114 @@ class HistoryScenarioTest {
     assertThat(env.aerospike().mesh().running())
         .isNotEmpty()
         .allMatch(server -> server.setting("test", "replication-factor") == 2);
+  }
+
+  @Test
+  void returningNodeAppliesTheEvictionThatItMissed() {
+    spec.pvcs(true).expiration(true);
+    create();
+    load.addEvictable(100);
+    env.engine().run(Duration.ofSeconds(10));
+
+    env.user().delete(Kinds.POD, env.user().pods().getLast().key().name());
+    env.engine().runUntil(() -> env.aerospike().mesh().running().size() == 2, TIMEOUT);
+    evictRecordsThatExpireWithin(Duration.ofDays(30));
+    env.engine().run(A_WHILE);
+
+    assertThat(env.aerospike().mesh().running())
+        .hasSize(3)
+        .allMatch(server -> server.namespaces().getFirst().record("evictable-0").isEmpty())
+        .allMatch(server -> server.namespaces().getFirst().evicted() > 0);
+  }
+
+  @ParameterizedTest(name = "hibernates: {0}")
+  @ValueSource(booleans = {false, true})
+  void serversStopOnlyAfterTheCutoffOfAnEvictionIsRemoved(boolean hibernates) {
+    spec.size(hibernates ? 3 : 1).pvcs(true).expiration(true);
+    env.operator().start();
+    converge();
+    evictRecordsThatExpireWithin(Duration.ofDays(30));
+    load.begin();
+    load.addEvictable(100);
+
+    spec.pullSecret("now").hibernated(hibernates);
+    env.user().edit(cluster -> cluster.with("spec", spec.build()));
+    env.user().allowDataLoss(List.of());
+    env.engine().run(A_WHILE);
+
+    assertThat(blocked().reason()).isEqualTo("CapacityThreshold");
+    new StatusFollower(env).runInfoCommands();
+    converge();
+    spec.hibernated(false);
+    converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void smallerMemoryWaitsUntilTheRecordsFit() {
+    spec.size(2).expiration(true).storageEngine(evictingAt(25));
+    create();
+    load.addEvictable(1_000);
+    env.aerospike().mesh().setRecordBytes(150_000);
+    env.engine().run(A_WHILE);
+
+    spec.extraBytes(-HALF_GIB);
+    request();
+
+    assertThat(blocked().reason()).isEqualTo("SpecWouldLoseData");
+    env.aerospike().mesh().setRecordBytes(50_000);
+    converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  static Stream<Arguments> editsOfAHibernatedCluster() {
+    Consumer<SpecBuilder> harmless = spec -> spec.protoFdMax(15_001);
+    Consumer<SpecBuilder> largerFiles = spec -> spec.extraBytes(HALF_GIB);
+    Consumer<SpecBuilder> newRack = spec -> spec.size(6).racks(2).rackWithOwnFiles(2);
+    Consumer<SpecBuilder> singleNode = spec -> spec.size(1);
+    Consumer<SpecBuilder> moreReplicas = spec -> spec.replicationFactor(3);
+    return Stream.of(
+        argumentSet("revert of larger files", largerFiles, harmless),
+        argumentSet("revert of a rack with its own files", newRack, harmless),
+        argumentSet("single node", harmless, singleNode),
+        argumentSet("more replicas", harmless, moreReplicas));
+  }
+
+  @ParameterizedTest
+  @MethodSource("editsOfAHibernatedCluster")
+  void resumeWaitsUntilAnUnsafeEditIsTakenBack(
+      Consumer<SpecBuilder> interrupted, Consumer<SpecBuilder> unsafe) {
+    UnaryOperator<SpecBuilder> initial =
+        one -> one.racks(1).pvcs(true).expiration(true).storageEngine(evictingAt(25));
+    initial.apply(spec);
+    create();
+    interrupted.accept(spec);
+    env.user().applySpec();
+    env.engine().runUntil(this::hasUnreadyPod, TIMEOUT);
+    spec.hibernated(true);
+    converge();
+
+    SpecBuilder edited = initial.apply(new SpecBuilder());
+    unsafe.accept(edited);
+    env.user().edit(cluster -> cluster.with("spec", edited.build()));
+    env.engine().run(A_WHILE);
+
+    assertThat(blocked().reason()).isEqualTo("SpecWouldLoseData");
+    assertThat(env.user().pods()).isEmpty();
+    spec.hibernated(false);
+    converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  private boolean hasUnreadyPod() {
+    return env.user().pods().stream().anyMatch(pod -> !pod.pod().ready());
+  }
+
+  private void evictRecordsThatExpireWithin(Duration ttl) {
+    env.aerospike()
+        .info(
+            env.user().pods().getFirst().key(),
+            "eviction-reset:namespace=test;ttl=" + ttl.toSeconds());
   }
 
   @Test

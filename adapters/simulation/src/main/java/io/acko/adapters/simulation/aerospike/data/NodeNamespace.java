@@ -40,12 +40,15 @@ public final class NodeNamespace {
   /**
    * Loads the data of a previous process, including deleted and truncated records, because every
    * start of Community Edition is a cold start. Its partition versions are no longer trusted.
+   *
+   * @param evictionCutoff records that expire by this time are skipped, whenever they were written
    */
-  public static NodeNamespace reloaded(MigrationNode holder, NodeNamespace left) {
+  public static NodeNamespace reloaded(
+      MigrationNode holder, NodeNamespace left, long evictionCutoff) {
     NodeNamespace nodeNamespace = new NodeNamespace(holder, left.namespace, left.copies);
     nodeNamespace.markIncomplete();
     Arrays.stream(left.copies).forEach(PartitionReplica::coldStart);
-
+    nodeNamespace.removeExpiringBy(evictionCutoff);
     return nodeNamespace;
   }
 

@@ -27,10 +27,11 @@ public final class SystemMetadata {
 
   private final Map<Module, Integer> changes = new EnumMap<>(Module.class);
 
-  private ObjLongConsumer<String> truncation = (_, _) -> {};
+  private final Map<Module, ObjLongConsumer<String>> processes = new EnumMap<>(Module.class);
 
   /** The kind of an item. */
   public enum Module {
+    EVICT,
     SINDEX,
     TRUNCATE,
     UDF
@@ -52,9 +53,9 @@ public final class SystemMetadata {
     List.copyOf(other.items).forEach(this::accept);
   }
 
-  /** Sets the process that is told the key and value of each new truncation mark, 0 if removed. */
-  public void onTruncation(ObjLongConsumer<String> process) {
-    truncation = process;
+  /** Sets the process that is told the key and the number in each new item, 0 if it is removed. */
+  public void onChange(Module module, ObjLongConsumer<String> process) {
+    processes.put(module, process);
   }
 
   public Optional<String> get(Module module, String key) {
@@ -81,8 +82,8 @@ public final class SystemMetadata {
     }
     known.ifPresentOrElse(ours -> items.set(items.indexOf(ours), item), () -> items.add(item));
     changes.merge(item.module(), 1, Integer::sum);
-    if (item.module() == Module.TRUNCATE) {
-      truncation.accept(item.key(), item.value().map(Long::parseLong).orElse(0L));
+    if (processes.containsKey(item.module())) {
+      processes.get(item.module()).accept(item.key(), item.value().map(Long::parseLong).orElse(0L));
     }
   }
 

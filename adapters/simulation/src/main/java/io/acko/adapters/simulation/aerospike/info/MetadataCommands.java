@@ -26,18 +26,15 @@ final class MetadataCommands {
         + ",cluster_key="
         + clusterView.key()
         + ";"
-        + module("evict", 0, 0)
+        + module("evict", Module.EVICT)
         + module("sindex", Module.SINDEX)
         + module("truncate", Module.TRUNCATE)
         + module("UDF", Module.UDF);
   }
 
   private String module(String name, Module module) {
-    return module(
-        name, server.metadata().entries(module).size(), server.metadata().changes(module));
-  }
-
-  private String module(String name, int keys, int changes) {
+    int keys = server.metadata().entries(module).size();
+    int changes = server.metadata().changes(module);
     boolean leads = server.clusterView().principal().equals(server.id().toString());
     return name
         + ":committed_key="

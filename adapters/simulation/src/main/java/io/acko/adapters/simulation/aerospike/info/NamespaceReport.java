@@ -31,6 +31,7 @@ final class NamespaceReport {
           "non_expirable_objects",
           "expired_objects",
           "evicted_objects",
+          "smd_evict_void_time",
           "truncate_lut",
           "client_delete_success",
           "index_used_bytes",
@@ -120,6 +121,9 @@ final class NamespaceReport {
         .set("non_expirable_objects", objects.all())
         .set("expired_objects", nodeNamespace.expired())
         .set("evicted_objects", nodeNamespace.evicted())
+        .set(
+            "smd_evict_void_time",
+            Math.max(0, server.evictionCutoff(nodeNamespace.namespace()) / 1_000 - EPOCH))
         .set("truncate_lut", nodeNamespace.truncationMark(""))
         .set("client_delete_success", nodeNamespace.deletes())
         .set("index_used_bytes", (long) objects.all() * A_RECORD)

@@ -7,7 +7,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** Info commands for truncation and eviction. No record has a TTL, so none is evicted. */
+/** Info commands for truncation and eviction. */
 final class Truncations {
 
   private static final BigInteger NANOS = BigInteger.valueOf(1_000_000);
@@ -26,7 +26,7 @@ final class Truncations {
         .add("truncate-namespace", this::truncateNamespace)
         .add("truncate-undo", this::undo)
         .add("truncate-namespace-undo", this::undo)
-        .add("eviction-reset", Truncations::evict);
+        .add("eviction-reset", this::resetEviction);
   }
 
   private String truncate(Command command) {
@@ -80,14 +80,18 @@ final class Truncations {
     return command.parameter("namespace").orElse("") + set;
   }
 
-  private static String evict(Command command) {
-    return Command.namespaceError(command.namespace())
-        .or(
-            () ->
-                command
-                    .parameter("ttl")
-                    .filter(ttl -> ttl.length() > 9)
-                    .map(_ -> "ERROR:4:ttl too big"))
-        .orElse("ok");
+  /** Removes the eviction cutoff, or sets it to {@code ttl} seconds from now. */
+  private String resetEviction(Command command) {
+    Optional<String> ttl = command.parameter("ttl");
+    Optional<String> error =
+        Command.namespaceError(command.namespace())
+            .or(() -> ttl.filter(text -> text.length() > 9).map(_ -> "ERROR:4:ttl too big"));
+    if (error.isEmpty()) {
+      Optional<String> cutoff =
+          ttl.filter(text -> text.matches("[0-9]+"))
+              .map(seconds -> Long.toString(mesh.time().now() + 1_000 * Long.parseLong(seconds)));
+      mesh.setMetadata(server, Module.EVICT, key(command), cutoff);
+    }
+    return error.orElse("ok");
   }
 }

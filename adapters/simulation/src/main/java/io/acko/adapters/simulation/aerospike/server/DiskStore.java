@@ -17,6 +17,9 @@ final class DiskStore {
   private final TreeMap<NamespaceStorage, NodeNamespace> stored =
       new TreeMap<>(Comparator.comparing(NamespaceStorage::toString));
 
+  /** The {@code filesize} with which the stored data was written, in bytes. */
+  private final TreeMap<NamespaceStorage, Long> fileSizes = new TreeMap<>(stored.comparator());
+
   private final TreeMap<VolumePath, SystemMetadata> metadata =
       new TreeMap<>(Comparator.comparing(VolumePath::toString));
 
@@ -62,7 +65,9 @@ final class DiskStore {
     for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
       NodeNamespace nodeNamespace =
           stored(server, namespace)
-              .map(left -> NodeNamespace.reloaded(server, left))
+              .map(
+                  left ->
+                      NodeNamespace.reloaded(server, left, server.evictionCutoff(namespace.name())))
               .orElseGet(() -> NodeNamespace.empty(server, namespace.name(), partitions));
       records += nodeNamespace.objects().all();
       server.namespaces().add(nodeNamespace);
@@ -79,7 +84,9 @@ final class DiskStore {
           long unflushed = server.setting(namespace.name(), "storage-engine.flush-max-ms");
           nodeNamespace.get().loseAfter(now - unflushed);
         }
-        stored.put(NamespaceStorage.of(server, namespace), nodeNamespace.get());
+        NamespaceStorage storage = NamespaceStorage.of(server, namespace);
+        stored.put(storage, nodeNamespace.get());
+        fileSizes.put(storage, fileSize(server, namespace));
       }
     }
   }
@@ -104,11 +111,16 @@ final class DiskStore {
   }
 
   private Optional<NodeNamespace> stored(Server server, ConfBlock namespace) {
+    NamespaceStorage storage = NamespaceStorage.of(server, namespace);
+    // A server truncates a file to its filesize. The model then loses all of it.
     boolean keeps =
         ServerConf.isPersistent(namespace)
-            && !namespace.block("storage-engine").isTrue("cold-start-empty");
-    return keeps
-        ? Optional.ofNullable(stored.get(NamespaceStorage.of(server, namespace)))
-        : Optional.empty();
+            && !namespace.block("storage-engine").isTrue("cold-start-empty")
+            && fileSize(server, namespace) >= fileSizes.getOrDefault(storage, 0L);
+    return keeps ? Optional.ofNullable(stored.get(storage)) : Optional.empty();
+  }
+
+  private static long fileSize(Server server, ConfBlock namespace) {
+    return server.setting(namespace.name(), "storage-engine.filesize");
   }
 }

@@ -3,15 +3,18 @@ package io.acko.adapters.simulation.aerospike.server;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.data.Placement;
+import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
  * Expires and evicts the records of one namespace on one server, once per {@code nsup-period}.
  *
  * <p>At a threshold, a node chooses an expiration time, and all nodes of its cluster evict the
- * records up to it (server 8.1.2). Records without a TTL are never evicted.
+ * records up to it. That cutoff is system metadata, so a node that joins later applies it too
+ * (server 8.1.2). Records without a TTL are never evicted.
  */
 record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
   /** How often a disabled supervisor looks for a dynamic change of its period. */
@@ -33,7 +36,7 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
           table.members().stream().filter(member -> member.node().isRunning()).toList();
       if (hasReached("storage-engine.evict-used-pct", StorageUsage::usedShare, members)
           || hasReached("evict-indexes-memory-pct", StorageUsage::indexesPercent, members)) {
-        evict(members);
+        evict();
       }
     }
     schedule();
@@ -57,13 +60,13 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
         .imbalance((int) setting("replication-factor"));
   }
 
-  private void evict(List<NodeNamespace> members) {
+  private void evict() {
     List<Long> times = data.expirationTimes();
     if (!times.isEmpty()) {
       long last =
           times.get(
               Math.clamp(times.size() * setting("evict-tenths-pct") / 1_000, 0, times.size() - 1));
-      members.forEach(member -> member.evict(last));
+      mesh.setMetadata(server, Module.EVICT, data.namespace(), Optional.of(Long.toString(last)));
       mesh.notifyListeners(listener -> listener.evicted(server));
     }
   }

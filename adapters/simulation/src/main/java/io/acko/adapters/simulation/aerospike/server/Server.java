@@ -44,7 +44,8 @@ public final class Server implements MigrationNode {
     this.started = started;
     this.seeds = new ArrayList<>(order.conf().seeds());
     seeds.removeIf(order::matchesSeed);
-    metadata.onTruncation(this::truncate);
+    metadata.onChange(SystemMetadata.Module.TRUNCATE, this::truncate);
+    metadata.onChange(SystemMetadata.Module.EVICT, this::evict);
   }
 
   public ServerStartParameters startParameters() {
@@ -63,6 +64,17 @@ public final class Server implements MigrationNode {
   private void truncate(String key, long mark) {
     String[] names = key.split("\\|", 2);
     nodeNamespace(names[0]).ifPresent(one -> one.truncate(names.length > 1 ? names[1] : "", mark));
+  }
+
+  private void evict(String namespace, long cutoff) {
+    nodeNamespace(namespace)
+        .filter(_ -> setting(namespace, "nsup-period") > 0)
+        .ifPresent(data -> data.evict(cutoff));
+  }
+
+  /** Returns the expiration time up to which records were last evicted, in milliseconds, or 0. */
+  public long evictionCutoff(String namespace) {
+    return metadata.get(SystemMetadata.Module.EVICT, namespace).map(Long::parseLong).orElse(0L);
   }
 
   public RuntimeSettings settings() {
