@@ -43,7 +43,6 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
       BiConsumer<BackupKey, String> problems) {
     super(executor, time, SPACING);
     this.reconcile = reconcile;
-
     this.problems = problems;
   }
 

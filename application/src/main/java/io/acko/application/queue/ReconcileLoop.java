@@ -42,7 +42,6 @@ public final class ReconcileLoop extends WorkLoop<ClusterKey> {
       ReconcileDelays delays) {
     super(executor, time, delays.pollInterval());
     this.reconcile = reconcile;
-
     this.listener = listener;
   }
 

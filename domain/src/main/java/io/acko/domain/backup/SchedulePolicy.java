@@ -310,7 +310,6 @@ record SchedulePolicy(
 
   /** A pod on a lost Kubernetes node can block its own backup for ever, but not the next ones. */
   private Optional<BackupResource.Backup> unfinished() {
-
     return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING)
         .filter(backup -> !backup.status().awaitsFormerJob())
         .findFirst();

@@ -30,7 +30,6 @@ public final class RecordCountCheck {
    * skipped.
    */
   public static Optional<String> missing(SortedMap<String, Long> before, SafetyContext context) {
-
     SortedMap<String, Long> after = NamespaceHealthChecks.recordCounts(context);
     DataLossOverride override = context.dataLossOverride();
     List<String> missing = new ArrayList<>();

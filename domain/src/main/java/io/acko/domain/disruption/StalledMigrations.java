@@ -38,7 +38,6 @@ public final class StalledMigrations {
 
   /** Returns whether every member serves, and only the restart of these pods can end a stall. */
   static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
-
     return awaitsFreeBlocks(context, pods)
         && context.members().stream()
             .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent());

@@ -106,7 +106,6 @@ public record UnwatchedResourceQuery(
   }
 
   private static SortedSet<ObjectRef> forPrometheus(ClusterResource resource) {
-
     TreeSet<ObjectRef> refs = new TreeSet<>();
     if (resource.status().milestones().hasMonitoringObjects()) {
       refs.add(resource.names().serviceMonitor());

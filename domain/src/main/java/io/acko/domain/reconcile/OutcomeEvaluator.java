@@ -326,7 +326,6 @@ final class OutcomeEvaluator {
   /** Returns whether a retry found the pod failure for which the breaker was already open. */
   private static boolean isReported(
       CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
-
     return event instanceof CircuitBreakerEvent.Opened again
         && again.reason().concernsPod()
         && stored.opening().filter(open -> open.reason() == again.reason()).isPresent()

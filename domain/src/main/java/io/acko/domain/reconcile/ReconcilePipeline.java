@@ -155,7 +155,6 @@ final class ReconcilePipeline {
 
   /** Writes the Kubernetes objects. This stops no pod. */
   private static void converge(PlanBuilder plan) {
-
     plan.addIndependent(new ConfigMapPolicy());
     plan.addIndependent(new ServicePolicy());
     plan.addIndependent(new NetworkIsolationPolicy());

@@ -63,7 +63,6 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   }
 
   private static PolicyResult move(ReconcileContext context, ObservedPod pod) {
-
     String why =
         RestartReason.NODE_BLOCKED.text()
             + ": moving off Kubernetes node "

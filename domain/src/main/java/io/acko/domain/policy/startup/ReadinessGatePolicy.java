@@ -27,7 +27,6 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-
     MajorityCluster majority = MajorityCluster.of(context.observed());
     return PolicyResult.of(
         context.observed().pods().stream()

@@ -81,7 +81,6 @@ final class RestartHistory {
   }
 
   private PodRestart terminated(ObservedPod pod) {
-
     return entry(
         now, pod, "Aerospike container terminated: " + pod.problem().orElse("unknown cause"));
   }

@@ -10,74 +10,68 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Combines the watches on clusters and templates. A template change enqueues its clusters. */
-public final class CompositeWatch implements ClusterWatch {
-  private final InformerClusterWatch clusters;
-  private final InformerTemplateRepository templates;
-
-  public CompositeWatch(InformerClusterWatch clusters, InformerTemplateRepository templates) {
-    this.clusters = clusters;
-    this.templates = templates;
-  }
+public record CompositeWatch(InformerClusterWatch watch, InformerTemplateRepository templates)
+    implements ClusterWatch {
 
   @Override
   public void start(ChangeListener listener) {
-    templates.start(name -> clusters.referringTo(name).forEach(listener::changed));
-    clusters.start(listener);
+    templates.start(name -> watch.referringTo(name).forEach(listener::changed));
+    watch.start(listener);
   }
 
   @Override
   public boolean synced() {
-    return clusters.synced() && templates.synced();
+    return watch.synced() && templates.synced();
   }
 
   @Override
   public Optional<String> syncError() {
-    return clusters.synced() ? templates.syncError() : clusters.syncError();
+    return watch.synced() ? templates.syncError() : watch.syncError();
   }
 
   @Override
   public boolean isWatching() {
-    return clusters.isWatching();
+    return watch.isWatching();
   }
 
   @Override
   public SortedMap<String, Duration> ages() {
-    return clusters.ages();
+    return watch.ages();
   }
 
   @Override
   public Optional<String> staleObject() {
-    return clusters.staleObject();
+    return watch.staleObject();
   }
 
   @Override
   public List<List<String>> unreadable() {
-    return clusters.unreadable();
+    return watch.unreadable();
   }
 
   @Override
   public boolean isSelected(ClusterKey key) {
-    return clusters.isSelected(key);
+    return watch.isSelected(key);
   }
 
   @Override
   public List<ObservedCluster> clusters() {
-    return clusters.clusters();
+    return watch.clusters();
   }
 
   @Override
   public void onBackupChange(Consumer<BackupResource> listener) {
-    clusters.onBackupChange(listener);
+    watch.onBackupChange(listener);
   }
 
   @Override
   public List<BackupResource> backups() {
-    return clusters.backups();
+    return watch.backups();
   }
 
   @Override
   public void close() {
-    clusters.close();
+    watch.close();
     templates.stop();
   }
 }

@@ -161,7 +161,6 @@ final class NamespaceInformers {
 
   private static <T extends HasMetadata> void prepare(
       SharedIndexInformer<T> informer, ResourceEventHandler<HasMetadata> handler) {
-
     Function<T, List<String>> owner = ControllingOwner::indexKey;
     Function<T, List<String>> instance = NamespaceInformers::instance;
     Function<T, List<String>> unreadable =

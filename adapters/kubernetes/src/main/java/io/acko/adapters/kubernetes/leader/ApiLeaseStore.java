@@ -27,7 +27,6 @@ public record ApiLeaseStore(RestClient api, String namespace, String name) imple
 
   @Override
   public Result replace(Lease lease) {
-
     return answer(api.replace(leases().below(name), body(lease, lease.version().text())));
   }
 

@@ -119,7 +119,6 @@ final class StatusGauges {
   }
 
   void removeCluster(ClusterKey key) {
-
     pausedSince.remove(key);
   }
 
