@@ -6,10 +6,13 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -238,27 +241,36 @@ public final class CapacityChecks {
 
   /** Returns the namespaces that the spec shrinks until a node would evict or stop writes. */
   public static Stream<String> tooSmall(SafetyContext context) {
-    // Comparing hashes saves rendering the configuration in each reconcile of an idle cluster.
-    List<String> current = ServerConfig.ofRacks(context.spec()).map(ServerConfig::hash).toList();
-    return context.observed().pods().stream()
-        .filter(pod -> !current.contains(pod.runningHash()))
-        .flatMap(
-            pod ->
-                NamespaceHealthChecks.names(context).stream()
-                    .filter(name -> isTooSmall(context, pod.name(), name)));
+    return context.spec().racks().stream().flatMap(rack -> tooSmall(context, rack));
   }
 
-  /** Uses the mean, because a node also holds the records of another while that one restarts. */
-  private static boolean isTooSmall(SafetyContext context, String pod, String namespace) {
-    long running =
-        storage(context, pod, namespace).map(ObservedStorageUsage::configuredBytes).orElse(0L);
-    long used =
-        storages(context, context.members(), namespace).stream()
-            .mapToLong(node -> node.usedBytes().known().orElse(0L))
-            .sum();
-    return DesiredCapacity.of(context, pod, namespace)
-        .filter(desired -> desired.bytes() > 0 && desired.bytes() < running)
-        .filter(desired -> used * UNEVENNESS / context.members().size() >= desired.limitBytes())
+  /** A rack is compared with its own pods, and a new one with those whose records it will get. */
+  private static Stream<String> tooSmall(SafetyContext context, Rack rack) {
+    String hash = ServerConfig.of(context.spec(), rack).hash();
+    List<ObservedPod> pods = context.observed().pods();
+    boolean isNew = pods.stream().noneMatch(pod -> pod.rack() == rack.id());
+    return pods.stream()
+        .filter(pod -> (isNew || pod.rack() == rack.id()) && !pod.runningHash().equals(hash))
+        .flatMap(
+            pod -> context.node(pod.name()).flatMap(AerospikeNodeInfo::namespaces).known().stream())
+        .flatMap(namespaces -> namespaces.entrySet().stream())
+        .filter(running -> isTooSmall(context, rack, running.getKey(), running.getValue()))
+        .map(Map.Entry::getKey);
+  }
+
+  /** Counts master records, because the other figures change while a node restarts. */
+  private static boolean isTooSmall(
+      SafetyContext context, Rack rack, String name, ObservedNamespace running) {
+    double recordBytes =
+        (double) running.storage().usedBytes().known().orElse(0L)
+            / Math.max(1, running.objects().known().orElse(0L));
+    long records = NamespaceHealthChecks.recordCounts(context).getOrDefault(name, 0L);
+    int factor = ReplicationFactors.of(context.spec()).byNamespace().getOrDefault(name, 1);
+    double share = (double) factor / Math.max(factor, context.members().size());
+    return DesiredCapacity.of(context, rack, name)
+        .filter(desired -> desired.bytes() > 0)
+        .filter(desired -> desired.bytes() < running.storage().configuredBytes())
+        .filter(desired -> records * recordBytes * share * UNEVENNESS >= desired.limitBytes())
         .isPresent();
   }
 

@@ -4,6 +4,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.Map;
@@ -16,7 +17,8 @@ import java.util.Map;
  * partitions, so restarting it loses no data.
  *
  * <p>A node that discovered the others late stays in a single-node cluster with its own partition
- * map. It counts as an orphan only if it is empty.
+ * map. It counts as an orphan only if it is empty and not ready. A ready one may get a write at any
+ * time, and rejoins without a restart.
  */
 public final class OrphanNodes {
 
@@ -24,7 +26,7 @@ public final class OrphanNodes {
 
   /** Returns whether the pod is an orphan; false if any required value is unknown. */
   public static boolean isOrphan(ObservedCluster observed, String pod) {
-
+    boolean isReady = observed.pod(pod).filter(ObservedPod::isServerReady).isPresent();
     return observed
         .node(pod)
         .known()
@@ -32,7 +34,9 @@ public final class OrphanNodes {
         .filter(
             node ->
                 isOrphan(node)
-                    || (isLeftAlone(node) && RackTopology.of(observed).pods().size() != 1))
+                    || (!isReady
+                        && isLeftAlone(node)
+                        && RackTopology.of(observed).pods().size() != 1))
         .isPresent();
   }
 

@@ -119,7 +119,11 @@ public record ClusterResource(
   /** Returns the settings of a rack. A removed one has those last applied, or else the defaults. */
   public Rack rack(int id) {
     return spec.rack(id)
-        .or(() -> appliedSpec().flatMap(applied -> applied.rack(id)))
+        .or(
+            () ->
+                appliedSpec()
+                    .flatMap(applied -> applied.rack(id))
+                    .map(rack -> rack.withFactorsOf(spec)))
         .orElseGet(() -> Rack.withDefaults(id));
   }
 

@@ -30,6 +30,9 @@ public record Rack(
   /** The node label that {@code zone} selects. */
   public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
+  private static final String NAMESPACES = "namespaces";
+  private static final String FACTOR = "replication-factor";
+
   /** The only rack of a cluster that configures none. */
   public static final Rack IMPLICIT = withDefaults(0);
 
@@ -60,6 +63,36 @@ public record Rack(
   /** A rack that overrides nothing. */
   public static Rack withDefaults(int id) {
     return read(JsonObject.of("id", JsonValue.of(id)));
+  }
+
+  /**
+   * Returns this rack with the replication factors of a spec that no longer has it, because nodes
+   * with different factors cannot form a cluster (server 8.1.2).
+   */
+  public Rack withFactorsOf(ClusterSpec spec) {
+    if (!aerospikeConfig.has(NAMESPACES)) {
+      return this;
+    }
+    JsonObject desired =
+        spec.aerospikeConfig()
+            .orElse(JsonObject.EMPTY)
+            .overlaidBy(spec.racks().getFirst().aerospikeConfig());
+    JsonArray namespaces =
+        JsonArray.of(
+            aerospikeConfig.objects(NAMESPACES).map(own -> withFactorIn(desired, own)).toList());
+    return new Rack(
+        id, placement, aerospikeConfig.with(NAMESPACES, namespaces), storage, podOverrides);
+  }
+
+  private static JsonObject withFactorIn(JsonObject config, JsonObject namespace) {
+    return config
+        .objects(NAMESPACES)
+        .filter(other -> other.get("name").equals(namespace.get("name")))
+        .findFirst()
+        .orElse(namespace)
+        .get(FACTOR)
+        .map(factor -> namespace.with(FACTOR, factor))
+        .orElseGet(() -> namespace.without(FACTOR));
   }
 
   static Rack read(JsonObject rack) {

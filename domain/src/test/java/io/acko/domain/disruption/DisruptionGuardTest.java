@@ -444,6 +444,22 @@ class DisruptionGuardTest {
   }
 
   @Test
+  void emptyNodeThatStallsAloneIsAnOrphanOnlyUntilItIsReady() {
+    TestCluster cluster = TestCluster.stable(3);
+    TestCluster.Pod alone = cluster.pod("demo-0-2");
+    alone
+        .responses()
+        .set("statistics/cluster_size", "1")
+        .set("statistics/migrate_allowed", "false")
+        .set("statistics/uptime", "600")
+        .set("namespace/test/master_objects", "0");
+    assertThat(OrphanNodes.isOrphan(cluster.observed(), "demo-0-2")).isFalse();
+
+    alone.server(ServerContainerState.JOINING);
+    assertThat(OrphanNodes.isOrphan(cluster.observed(), "demo-0-2")).isTrue();
+  }
+
+  @Test
   void repairsOnlyOrphansAmongUpToDatePods() {
     TestCluster cluster = TestCluster.stable(3);
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);

@@ -16,7 +16,6 @@ import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.status.Reason;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -56,6 +55,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     }
     return unlessOverridden(context, dropped(context), DROPPED)
         .or(() -> unlessOverridden(context, moved(context), MOVED))
+        .or(() -> unlessOverridden(context, movedFromConfigMaps(context), MOVED))
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .or(() -> reverted(context))
@@ -131,7 +131,9 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .map(ReplicationFactors::of);
   }
 
-  /** If the record count is unknown, a namespace counts as non-empty if it was ever applied. */
+  /**
+   * If the record count is unknown, a namespace counts as non-empty if it may have been applied.
+   */
   private static boolean mayHaveRecords(ReconcileContext context, String name) {
     ObservedCluster observed = context.observed();
     List<Optional<Long>> counts =
@@ -146,8 +148,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             && context
                 .resource()
                 .appliedSpec()
-                .filter(spec -> names(spec).contains(name))
-                .isPresent());
+                .map(spec -> names(spec).contains(name))
+                .orElse(context.operatorState().hibernation().isPresent()));
   }
 
   private static Stream<String> moved(ReconcileContext context) {
@@ -160,18 +162,16 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
             before ->
                 runsAThirdConfiguration(context, before)
                     ? names(context.spec()).stream()
-                    : movedSince(context, before));
+                    : NonPersistentNamespaces.compare(
+                        before, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo)
+                        .keySet()
+                        .stream());
   }
 
-  /** A cluster can hibernate during a change, which only its ConfigMaps then show. */
-  private static Stream<String> movedSince(ReconcileContext context, ClusterSpec applied) {
-    Map<String, String> risks =
-        NonPersistentNamespaces.compare(
-            applied, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo);
-    return Stream.concat(
-        risks.keySet().stream(),
-        context.operatorState().hibernation().stream()
-            .flatMap(_ -> RevertedStorage.fromConfigMaps(context.observed(), applied)));
+  /** Only the ConfigMaps show a change that hibernation has interrupted, and outlive the status. */
+  private static Stream<String> movedFromConfigMaps(ReconcileContext context) {
+    return context.operatorState().hibernation().stream()
+        .flatMap(_ -> RevertedStorage.fromConfigMaps(context.observed()));
   }
 
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */

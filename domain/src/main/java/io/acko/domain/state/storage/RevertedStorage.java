@@ -35,7 +35,8 @@ public record RevertedStorage(String namespace, String problem) {
   }
 
   /** Returns the namespaces for which the spec drops or truncates a file of a ConfigMap. */
-  public static Stream<String> fromConfigMaps(ObservedCluster observed, ClusterSpec applied) {
+  public static Stream<String> fromConfigMaps(ObservedCluster observed) {
+    ClusterSpec applied = observed.resource().appliedSpec().orElse(observed.spec());
     List<String> names = new ArrayList<>();
     for (Rack rack : RemovedRacks.withDesired(observed)) {
       List<NamespaceStorage> written =

@@ -8,6 +8,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Edits that are safe only in some states. The user changes the storage, may hibernate the cluster
@@ -30,6 +31,12 @@ final class StorageEditWorkload {
   private record Edit(Runnable make, Runnable revert) {
     Edit reversed() {
       return new Edit(revert, make);
+    }
+
+    Edit and(Edit other) {
+      return new Edit(
+          () -> List.of(make, other.make).forEach(Runnable::run),
+          () -> List.of(revert, other.revert).forEach(Runnable::run));
     }
   }
 
@@ -55,7 +62,14 @@ final class StorageEditWorkload {
         .podManagement("Parallel");
     cluster.create(load, /* evictionProbability= */ 0.6);
 
-    Edit first = spec.hasPvcs() ? oneOf("first", largerFiles(), newRack()) : smallerMemory();
+    Edit first =
+        spec.hasPvcs()
+            ? oneOf("first", largerFiles(), newRack())
+            : oneOf(
+                "first",
+                smallerMemory(),
+                smallerMemory().and(moreReplicas()),
+                smallerMemory().and(newRack()));
     apply(first.make());
     Duration pause = Duration.ofSeconds((long) random.logUniform(5, LONGEST_PAUSE.toSeconds()));
     engine.run(scheduler.time("storage edits", "pause", pause, LONGEST_PAUSE));

@@ -187,15 +187,21 @@ class HistoryScenarioTest {
     assertThat(violations()).isEmpty();
   }
 
-  @Test
-  void smallerMemoryWaitsUntilTheRecordsFit() {
+  static Stream<Consumer<SpecBuilder>> changesBesideSmallerMemory() {
+    return Stream.of(
+        spec -> spec.size(2), spec -> spec.size(3).replicationFactor(3), spec -> spec.racks(2));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changesBesideSmallerMemory")
+  void smallerMemoryWaitsUntilTheRecordsFit(Consumer<SpecBuilder> change) {
     spec.size(2).expiration(true).storageEngine(evictingAt(25));
     create();
     load.addEvictable(1_000);
     env.aerospike().mesh().setRecordBytes(150_000);
     env.engine().run(A_WHILE);
 
-    spec.extraBytes(-HALF_GIB);
+    change.accept(spec.extraBytes(-HALF_GIB));
     request();
 
     assertThat(blocked().reason()).isEqualTo("SpecWouldLoseData");
@@ -231,6 +237,7 @@ class HistoryScenarioTest {
     spec.hibernated(true);
     converge();
 
+    env.user().wipeStatus();
     SpecBuilder edited = initial.apply(new SpecBuilder());
     unsafe.accept(edited);
     env.user().edit(cluster -> cluster.with("spec", edited.build()));
@@ -240,6 +247,19 @@ class HistoryScenarioTest {
     assertThat(env.user().pods()).isEmpty();
     spec.hibernated(false);
     converge();
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void removedRackResumesWithTheNewReplicationFactor() {
+    spec.size(4).racks(2).rackWithOwnFiles(2).replicationFactor(3).pvcs(true);
+    create();
+    spec.hibernated(true);
+    converge();
+
+    spec.size(2).racks(1).replicationFactor(2).hibernated(false);
+    converge();
+
     assertThat(violations()).isEmpty();
   }
 
