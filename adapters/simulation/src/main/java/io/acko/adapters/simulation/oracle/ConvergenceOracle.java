@@ -24,9 +24,14 @@ public final class ConvergenceOracle implements Oracle {
 
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
   public void requireWithin(Duration bound) {
-    if (!engine.runUntil(() -> difference().isEmpty(), bound)) {
+    if (!engine.runUntil(this::isConverged, bound)) {
       violations.report(this, "not stable within " + bound + ": " + difference().orElse(""));
     }
+  }
+
+  /** Returns whether the cluster is in the desired state now. */
+  public boolean isConverged() {
+    return difference().isEmpty();
   }
 
   /** Reports a violation if the cluster has left the desired state. */

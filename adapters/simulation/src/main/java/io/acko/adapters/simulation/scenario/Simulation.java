@@ -38,6 +38,7 @@ public final class Simulation implements OperatorListener {
   private final RunCoverage coverage = new RunCoverage();
   private long reconciles;
   private boolean backingOff;
+  private boolean statusWriteFailed;
   private List<String> endState = List.of();
 
   private Simulation(Scenario scenario, int traceKept) {
@@ -81,6 +82,7 @@ public final class Simulation implements OperatorListener {
   @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     backingOff = end.memory().retries().awaitsStatus();
+    statusWriteFailed = end.memory().retries().status().attempts() > 0;
   }
 
   private SimulationResult runScenario() {
@@ -99,8 +101,17 @@ public final class Simulation implements OperatorListener {
     user.decideScaleDowns(load::hasLostWrites);
     stopFaults();
     env.engine().run(RECONCILE_TIME);
+    // The deadline includes the breaker's delay, so that has to be in the status first.
+    env.engine()
+        .runUntil(() -> !statusWriteFailed || oracles.convergence().isConverged(), SETTLING);
     oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
     settle();
+    // Faults can delay the advice until now, and the cluster is not idle while the user follows it.
+    if (user.advisedInfoCommand().isPresent()) {
+      env.engine().runUntil(() -> user.advisedInfoCommand().isEmpty(), SETTLING);
+      oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
+      settle();
+    }
     requireQuiet();
     writes.requireAll();
     oracles.requireRuntimeConfig(env);

@@ -68,8 +68,7 @@ final class StatusFollower {
 
   /** Sends each info command that the status advises to one node, until the run ends. */
   void runInfoCommands() {
-    blocked()
-        .flatMap(blocked -> find(INFO_COMMAND, blocked.message()))
+    advisedInfoCommand()
         .ifPresent(
             command ->
                 env.user().pods().stream()
@@ -77,6 +76,11 @@ final class StatusFollower {
                     .findFirst()
                     .ifPresent(pod -> env.aerospike().info(pod.key(), command)));
     env.engine().after(READ_INTERVAL, this::runInfoCommands);
+  }
+
+  /** Returns the info command that the status advises now, if there is one. */
+  Optional<String> advisedInfoCommand() {
+    return blocked().flatMap(blocked -> find(INFO_COMMAND, blocked.message()));
   }
 
   /**
