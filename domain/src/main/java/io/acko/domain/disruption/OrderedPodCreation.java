@@ -32,7 +32,10 @@ public final class OrderedPodCreation {
         && observed
             .node(pod.name())
             .flatMap(node -> node.namespaces())
-            .map(OrphanNodes::areEmpty)
+            .map(
+                all ->
+                    !all.isEmpty()
+                        && all.values().stream().allMatch(one -> one.masterObjects().is(0L)))
             .is(true);
   }
 

@@ -3,11 +3,7 @@ package io.acko.domain.disruption;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
-import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.state.topology.RackTopology;
-import java.util.Map;
 
 /**
  * Detects Aerospike nodes that started while replication factors differed.
@@ -16,9 +12,8 @@ import java.util.Map;
  * even after the factors are equal again, until a member leaves (server 8.1.2). The node owns no
  * partitions, so restarting it loses no data.
  *
- * <p>A node that discovered the others late stays in a single-node cluster with its own partition
- * map. It counts as an orphan only if it is empty and not ready. A ready one may get a write at any
- * time, and rejoins without a restart.
+ * <p>A node that stalls in a cluster of its own is not an orphan. It has a partition map, so it may
+ * get a write at any time, and it rejoins without a restart: see {@link StalledMigrations}.
  */
 public final class OrphanNodes {
 
@@ -26,17 +21,11 @@ public final class OrphanNodes {
 
   /** Returns whether the pod is an orphan; false if any required value is unknown. */
   public static boolean isOrphan(ObservedCluster observed, String pod) {
-    boolean isReady = observed.pod(pod).filter(ObservedPod::isServerReady).isPresent();
     return observed
         .node(pod)
         .known()
         .filter(OrphanNodes::hadTimeToJoin)
-        .filter(
-            node ->
-                isOrphan(node)
-                    || (!isReady
-                        && isLeftAlone(node)
-                        && RackTopology.of(observed).pods().size() != 1))
+        .filter(OrphanNodes::isOrphan)
         .isPresent();
   }
 
@@ -76,18 +65,5 @@ public final class OrphanNodes {
         && node.membership().member().is(true)
         && node.membership().integrity().is(true)
         && node.migrations().allowed().is(false);
-  }
-
-  private static boolean isLeftAlone(AerospikeNodeInfo node) {
-    return node.membership().size().is(1)
-        && node.membership().member().is(true)
-        && node.membership().integrity().is(true)
-        && node.migrations().allowed().is(false)
-        && node.namespaces().map(OrphanNodes::areEmpty).is(true);
-  }
-
-  static boolean areEmpty(Map<String, ObservedNamespace> namespaces) {
-    return !namespaces.isEmpty()
-        && namespaces.values().stream().allMatch(one -> one.masterObjects().is(0L));
   }
 }

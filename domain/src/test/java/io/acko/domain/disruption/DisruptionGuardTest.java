@@ -444,19 +444,18 @@ class DisruptionGuardTest {
   }
 
   @Test
-  void emptyNodeThatStallsAloneIsAnOrphanOnlyUntilItIsReady() {
+  void emptyNodeThatStallsAloneIsNotReplacedWhileOthersAreUnready() {
     TestCluster cluster = TestCluster.stable(3);
-    TestCluster.Pod alone = cluster.pod("demo-0-2");
-    alone
+    cluster.pod("demo-0-1").joining();
+    cluster
+        .pod("demo-0-2")
         .responses()
         .set("statistics/cluster_size", "1")
         .set("statistics/migrate_allowed", "false")
-        .set("statistics/uptime", "600")
+        .set("statistics/cluster_key", "A10E")
         .set("namespace/test/master_objects", "0");
-    assertThat(OrphanNodes.isOrphan(cluster.observed(), "demo-0-2")).isFalse();
 
-    alone.server(ServerContainerState.JOINING);
-    assertThat(OrphanNodes.isOrphan(cluster.observed(), "demo-0-2")).isTrue();
+    assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Unsafe.class);
   }
 
   @Test
@@ -472,25 +471,6 @@ class DisruptionGuardTest {
     assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
     cluster.pod("demo-0-2").responses().set("statistics/cluster_is_member", "false");
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.TARGET_OUTDATED);
-  }
-
-  @Test
-  void repairsIsolatedNodeOnlyIfEmpty() {
-    TestCluster cluster = TestCluster.stable(3);
-    cluster
-        .pod("demo-0-2")
-        .responses()
-        .set("statistics/cluster_size", "1")
-        .set("statistics/cluster_key", "A10E")
-        .set("statistics/migrate_allowed", "false")
-        .set("namespace/test/master_objects", "0");
-    assertThat(against(cluster, repair("demo-0-2"))).isEmpty();
-    TestCluster notAMember = cluster.copy();
-    notAMember.pod("demo-0-2").responses().set("statistics/cluster_is_member", "false");
-    assertThat(against(notAMember, repair("demo-0-2"))).isNotEmpty();
-
-    cluster.pod("demo-0-2").responses().set("namespace/test/master_objects", "1");
-    assertThat(against(cluster, repair("demo-0-2"))).isNotEmpty();
   }
 
   @Test
