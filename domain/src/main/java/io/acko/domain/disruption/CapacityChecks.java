@@ -28,14 +28,6 @@ public final class CapacityChecks {
 
   private static final double PERCENT = 100;
 
-  private static final String THRESHOLD_REACHED =
-      "would reach %s without %s, and evict records; keep more pods, or use"
-          + " spec.enableDynamicConfigUpdate to raise that threshold or set it to 0, while no other"
-          + " change needs a restart";
-  private static final String CUTOFF_IN_EFFECT =
-      "has evicted records, and a server that starts drops all that expire before %s; wait until"
-          + " then, or run asinfo -v 'eviction-reset:namespace=%s' in one pod";
-
   private CapacityChecks() {}
 
   static List<String> checkCapacity(SafetyContext context) {
@@ -98,7 +90,8 @@ public final class CapacityChecks {
     return reachedThreshold(context, name, staying, share)
         .map(
             threshold ->
-                THRESHOLD_REACHED.formatted(threshold, String.join(", ", context.targets())));
+                "would reach %s without %s, and evict records; keep more pods, or use spec.enableDynamicConfigUpdate to raise that threshold or set it to 0, while no other change needs a restart"
+                    .formatted(threshold, String.join(", ", context.targets())));
   }
 
   /**
@@ -110,7 +103,10 @@ public final class CapacityChecks {
         .map(ObservedStorageUsage::evictionCutoff)
         .max(Instant::compareTo)
         .filter(cutoff -> context.targetsReturn() && cutoff.isAfter(context.now()))
-        .map(cutoff -> CUTOFF_IN_EFFECT.formatted(cutoff, name));
+        .map(
+            cutoff ->
+                "has evicted records, and a server that starts drops all that expire before %s; wait until then, or run asinfo -v 'eviction-reset:namespace=%s' in one pod"
+                    .formatted(cutoff, name));
   }
 
   /**
