@@ -66,10 +66,10 @@ public final class Server implements MigrationNode {
     nodeNamespace(names[0]).ifPresent(one -> one.truncate(names.length > 1 ? names[1] : "", mark));
   }
 
-  private void evict(String namespace, long cutoff) {
+  private void evict(String namespace, long time) {
     nodeNamespace(namespace)
         .filter(_ -> setting(namespace, "nsup-period") > 0)
-        .ifPresent(data -> data.evict(cutoff));
+        .ifPresent(data -> data.evict(time));
   }
 
   /** Returns the expiration time up to which records were last evicted, in milliseconds, or 0. */
