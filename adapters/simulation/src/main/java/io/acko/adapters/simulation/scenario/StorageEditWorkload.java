@@ -71,7 +71,8 @@ final class StorageEditWorkload {
                 smallerMemory().and(moreReplicas()),
                 smallerMemory().and(newRack()));
     apply(first.make());
-    Duration pause = Duration.ofSeconds((long) random.logUniform(5, LONGEST_PAUSE.toSeconds()));
+    double seconds = random.logUniform(5, (double) LONGEST_PAUSE.toSeconds());
+    Duration pause = Duration.ofSeconds((long) seconds);
     engine.run(scheduler.time("storage edits", "pause", pause, LONGEST_PAUSE));
     Edit second =
         spec.hasPvcs() && flag("hibernates", 0.8) && hibernate()
