@@ -28,15 +28,23 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The default tier. The profiles "full" and "nightly" override these; see bootstrap/docs/development/testing.md. -->
     <test.excludedTags>full | nightly</test.excludedTags>
-    <control-plane.source>local</control-plane.source>
+    <property.seed>1</property.seed>
     <full.skip>true</full.skip>
     <nightly.skip>true</nightly.skip>
+    <!-- No test of the default tier needs the SBOMs or the CLI archive. -->
+    <packages.skip>${full.skip}</packages.skip>
+    <cyclonedx.skip>${packages.skip}</cyclonedx.skip>
+    <assembly.skipAssembly>${packages.skip}</assembly.skipAssembly>
     <!-- The compiler option that turns Error Prone on, or one that changes nothing. -->
     <errorprone.option>-Werror</errorprone.option>
     <!-- The number of JVMs in a module whose control-plane tests mostly wait. Each has its own control plane. -->
     <control-plane.forks>2</control-plane.forks>
 
     <errorprone.plugin>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.acko -XepOpt:NullAway:JSpecifyMode=true -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EmptyBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF -Xep:NonApiType:OFF</errorprone.plugin>
+    <!-- The compiler and java come from a toolchain, unless the profile "maven-on-jdk-25" applies. -->
+    <toolchain.useJdk>Never</toolchain.useJdk>
+    <compiler.fork>true</compiler.fork>
+    <java.executable>java</java.executable>
     <test.forks>1</test.forks>
     <!-- The profile "coverage" puts its agent here. -->
     <argLine/>
@@ -270,7 +278,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
+            <fork>${compiler.fork}</fork>
             <proc>none</proc>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -332,7 +340,7 @@
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <control-plane.source>${control-plane.source}</control-plane.source>
+              <property.seed>${property.seed}</property.seed>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -344,9 +352,6 @@
             <skipITs>${full.skip}</skipITs>
             <excludedGroups>${test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables>
-              <control-plane.source>${control-plane.source}</control-plane.source>
-            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -441,8 +446,7 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <!-- Needed even if Maven runs on JDK 25: forked processes would otherwise use the first java on the PATH. -->
-              <useJdk>Never</useJdk>
+              <useJdk>${toolchain.useJdk}</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -491,13 +495,29 @@
 
   <profiles>
     <profile>
-      <!-- Adds Error Prone, the images and the tests with the tag "full". Pull requests must pass it. -->
+      <!-- Compiles in Maven's JVM, which saves a cold start of javac for each source directory.
+           "full" and "nightly" come later and override this, because Error Prone needs JVM options. -->
+      <id>maven-on-jdk-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <toolchain.useJdk>IfMatch</toolchain.useJdk>
+        <compiler.fork>false</compiler.fork>
+        <!-- Without a toolchain, a plain "java" would be the first one on the PATH. -->
+        <java.executable>${java.home}/bin/java</java.executable>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds Error Prone, the format check, the images and the tests with the tag "full". Pull requests must pass it. -->
       <id>full</id>
       <properties>
         <test.excludedTags>nightly</test.excludedTags>
-        <control-plane.source/>
         <full.skip>false</full.skip>
         <errorprone.option>${errorprone.plugin}</errorprone.option>
+        <toolchain.useJdk>Never</toolchain.useJdk>
+        <compiler.fork>true</compiler.fork>
+        <java.executable>java</java.executable>
         <control-plane.forks>4</control-plane.forks>
       </properties>
     </profile>
@@ -506,10 +526,13 @@
       <id>nightly</id>
       <properties>
         <test.excludedTags/>
-        <control-plane.source/>
         <full.skip>false</full.skip>
+        <property.seed>random</property.seed>
         <nightly.skip>false</nightly.skip>
         <errorprone.option>${errorprone.plugin}</errorprone.option>
+        <toolchain.useJdk>Never</toolchain.useJdk>
+        <compiler.fork>true</compiler.fork>
+        <java.executable>java</java.executable>
         <control-plane.forks>4</control-plane.forks>
       </properties>
     </profile>
@@ -564,8 +587,19 @@
       </activation>
       <properties>
         <test.excludedTags/>
-        <control-plane.source/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds the SBOMs and the CLI archive. A build without tests is run to get them. -->
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <packages.skip>false</packages.skip>
       </properties>
     </profile>
     <profile>
@@ -625,6 +659,9 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+                <configuration>
+                  <skip>${full.skip}</skip>
+                </configuration>
               </execution>
             </executions>
           </plugin>

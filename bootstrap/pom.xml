@@ -501,6 +501,7 @@
         <release.directory>${project.build.directory}/release</release.directory>
         <release.phase>package</release.phase>
         <release.skip>false</release.skip>
+        <packages.skip>false</packages.skip>
       </properties>
     </profile>
     <profile>

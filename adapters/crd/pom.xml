@@ -77,7 +77,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>

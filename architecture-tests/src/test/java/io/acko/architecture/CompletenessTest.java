@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class CompletenessTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void importsEveryClassFile(BuildModule module) {
     assertThat(missing(module.classes(), Bytecode.of(module)))
         .as("class files of %s not read", module)

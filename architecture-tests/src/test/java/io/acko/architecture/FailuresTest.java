@@ -20,9 +20,11 @@ import io.acko.domain.failure.Failure;
 import java.util.stream.Stream;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures are values. Only a FailureMapper converts an exception to one. */
+@Tag("full")
 class FailuresTest {
 
   static ArchRule coreSignaturesKnowNoThrowable(Layout layout) {

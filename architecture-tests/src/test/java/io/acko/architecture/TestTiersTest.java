@@ -33,6 +33,7 @@ import org.junit.platform.commons.annotation.Testable;
  * Every test belongs to exactly one tier: the one that its tag names, or else the default one. A
  * test that no build would run belongs to none.
  */
+@Tag("full")
 class TestTiersTest {
   private static final Set<String> TIER_TAGS = Set.of("full", "nightly");
 

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +150,7 @@ class OfflineCommandsTest {
   }
 
   @Test
+  @Tag("full")
   void simulatedRestartWarnsThatDeletedRecordsCanReturn() throws IOException {
     String current = fileSampleWithoutRefill();
 
@@ -159,6 +161,7 @@ class OfflineCommandsTest {
   }
 
   @Test
+  @Tag("full")
   void planNamesEachWaitOnceAndOnePodInTheSingular() throws IOException {
     String two = fileSampleWithoutRefill().replace("  size: 3", "  size: 2");
     String one = two.replace("  size: 2", "  size: 1").replace("factor: 2", "factor: 1");
@@ -168,6 +171,7 @@ class OfflineCommandsTest {
   }
 
   @Test
+  @Tag("full")
   void simulatedHibernationAndResumeComplete() throws IOException {
     String running = Files.readString(Path.of("samples/file-3.yaml"));
     String hibernated = Files.readString(Path.of(GIVEN + "file-3-hibernated.yaml"));
@@ -191,6 +195,7 @@ class OfflineCommandsTest {
   }
 
   @Test
+  @Tag("full")
   void planIsDeterministic() {
     String[] words = {
       "plan", "--from", "samples/memory-3.yaml", "-f", GIVEN + "memory-3-live.yaml"

@@ -47,6 +47,7 @@ class SamplesRunTest {
   // Two of ACKO's templates need host volumes.
   @Test
   @Tag("F093")
+  @Tag("full")
   void ackoSamplesBecomeReadyWithTheirTemplates() throws IOException, InvalidYamlException {
     Optional<Path> samples = ExternalTestFiles.find("samples");
     Assumptions.assumeTrue(samples.isPresent(), "ACKO's samples are not available");

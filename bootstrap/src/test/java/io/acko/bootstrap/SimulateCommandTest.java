@@ -41,11 +41,13 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
   void namesUnwritableFile() {
     run(1, "--html", folder.resolve("no/such/folder/report.html").toString());
   }
 
   @Test
+  @Tag("full")
   void replaysSeedAsTimeline() throws IOException {
     Path report = folder.resolve("world.html");
     for (String world : new String[] {"durability", "SWARM"}) {
@@ -75,6 +77,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
   void runsMixedProfileFromGivenSeed() {
     CliRunner.Result result =
         new CliRunner().run("simulate", "--profile", "mixed", "--seeds", "3", "--from", "19");
@@ -85,6 +88,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
   void doesNotShrinkPassingSeed() {
     CliRunner.Result result =
         new CliRunner().run("simulate", "--profile", "basic", "--seed", "2", "--shrink");

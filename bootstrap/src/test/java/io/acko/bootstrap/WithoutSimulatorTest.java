@@ -11,10 +11,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs commands on a class path like that of the operator image. */
+@Tag("full")
 class WithoutSimulatorTest {
   private static final Pattern NOT_IN_IMAGE =
       Pattern.compile("adapters?[-/](simulation|testkit)|test-classes|src/test|-tests\\.jar");

@@ -8,14 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
-import io.acko.adapters.testkit.controlplane.ControlPlaneExtension;
+import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.adapters.testkit.kubelet.PodHooks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The only test of the default tier that uses a real API server. It is skipped without one. */
-@ExtendWith(ControlPlaneExtension.class)
+/** A short check of the operator and the webhook on a real API server. */
+@WithControlPlane
 class SmokeTest {
   private static final String NEW_IMAGE = "aerospike:ce-8.1.2.6";
 

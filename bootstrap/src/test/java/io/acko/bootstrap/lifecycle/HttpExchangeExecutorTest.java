@@ -13,8 +13,10 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class HttpExchangeExecutorTest {
   @Test
   void slowClientsLoseTheirConnectionsAndDoNotStarveAProbe() throws Exception {

@@ -139,6 +139,7 @@ class ProcessHealthTest {
   }
 
   @Test
+  @Tag("full")
   void livenessFailsWhileNoReconcileEnds() {
     CompletableFuture<String> end = new CompletableFuture<>();
     try (var executor =

@@ -13,8 +13,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import jdk.management.VirtualThreadSchedulerMXBean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class VirtualThreadReconcileExecutorTest {
   private static final ClusterKey SLOW = new ClusterKey("data", "slow");
   private static final ClusterKey QUICK = new ClusterKey("data", "quick");

@@ -6,9 +6,11 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Simulation;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class SimulatorModuleTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})

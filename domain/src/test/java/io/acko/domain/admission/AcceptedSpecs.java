@@ -27,7 +27,7 @@ public final class AcceptedSpecs {
 
     @Override
     public String toString() {
-      return "spec " + number + " of -Dspecs.seed=" + seed;
+      return "spec " + number + " of -Dproperty.seed=" + seed;
     }
   }
 

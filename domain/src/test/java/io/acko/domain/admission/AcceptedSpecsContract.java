@@ -2,6 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.PropertySeed;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.parameter.ServerVersion;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * server.
  */
 public abstract class AcceptedSpecsContract {
-  private static final long SEED = Long.getLong("specs.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
 
   /** Returns the number of specs to test. */
   protected abstract int count();
@@ -36,7 +37,6 @@ public abstract class AcceptedSpecsContract {
 
   @Test
   void serverStartsWithEveryAdmittedSpec() {
-    System.out.println("specs.seed=" + SEED);
     AcceptedSpecs.of(SEED)
         .filter(accepted -> runs(ServerVersion.ofImage(accepted.spec().image())))
         .limit(count())

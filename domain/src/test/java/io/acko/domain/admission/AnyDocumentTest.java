@@ -2,6 +2,7 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.PropertySeed;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Validation is total and deterministic, even for malformed documents. */
 @Tag("nightly")
 class AnyDocumentTest {
-  private static final long SEED = Long.getLong("admission.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
   private static final int DOCUMENTS = Integer.getInteger("admission.documents", 1500);
 
   @Test
@@ -39,10 +40,10 @@ class AnyDocumentTest {
               templates(random, documents),
               Optional.empty());
       AdmissionResult admission = SpecValidator.validate(one);
-      assertThat(SpecValidator.validate(one)).as("-Dadmission.seed=%d", SEED).isEqualTo(admission);
+      assertThat(SpecValidator.validate(one)).as("-Dproperty.seed=%d", SEED).isEqualTo(admission);
       assertThat(admission.warnings()).extracting(ValidationFinding::text).doesNotContain("");
       assertThat(SpecDefaulter.applyDefaults(one))
-          .as("-Dadmission.seed=%d", SEED)
+          .as("-Dproperty.seed=%d", SEED)
           .isEqualTo(SpecDefaulter.applyDefaults(one));
     }
   }

@@ -70,6 +70,7 @@ class EveryRuleTest {
 
   @ParameterizedTest
   @MethodSource("examples")
+  @Tag("full")
   void deniesRequestExactlyWhenThereIsAnError(RuleExample example) {
     boolean rejected = findings(example).stream().anyMatch(one -> one.severity().isError());
     assertThat(SpecValidator.validate(example.request()) instanceof AdmissionResult.Denied)

@@ -30,11 +30,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Without the webhook, a reconcile fails for exactly the errors that the webhook would report. */
+@Tag("full")
 class ReconcileValidationParityTest {
   private static final ReconcilePlanner RECONCILER =
       new ReconcilePlanner("1.0.0", CircuitBreakerConfig.DEFAULT);

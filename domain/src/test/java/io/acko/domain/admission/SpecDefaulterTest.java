@@ -3,6 +3,7 @@ package io.acko.domain.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.PropertySeed;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonDiff;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Defaulting is minimal and idempotent, and never overwrites a user's value. */
 class SpecDefaulterTest {
-  private static final long SEED = Long.getLong("default.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
 
   private static JsonObject object(String spec) {
@@ -128,11 +129,11 @@ class SpecDefaulterTest {
       AdmissionRequest one = request.withAfter(after);
       JsonObject completed = SpecDefaulter.applyDefaults(one);
       assertThat(SpecDefaulter.applyDefaults(one.withAfter(completed)))
-          .as("-Ddefault.seed=%d, document %d", SEED, i)
+          .as("-Dproperty.seed=%d, document %d", SEED, i)
           .isEqualTo(completed);
 
       assertThat(isPreserved(after, completed))
-          .as("-Ddefault.seed=%d, document %d", SEED, i)
+          .as("-Dproperty.seed=%d, document %d", SEED, i)
           .isTrue();
     }
   }

@@ -10,6 +10,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,6 +51,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("rejected")
+  @Tag("full")
   void allowsFinalizerRemovalOnInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     JsonObject held =

@@ -22,7 +22,7 @@ class BreakerPropertiesTest {
   private static final Instant T0 = Instant.parse("2026-06-01T12:00:00Z");
   private static final int STEPS = 300;
 
-  private Random random = new Random();
+  private Random random = new Random(0);
   private Instant now = T0;
   private CircuitBreaker breaker = CircuitBreaker.NEW;
   private ReconcileInputHash input = new ReconcileInputHash("0");

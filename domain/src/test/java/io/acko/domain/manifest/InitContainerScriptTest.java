@@ -28,6 +28,9 @@ class InitContainerScriptTest {
 
   @TempDir Path directory;
 
+  /** The command that the script runs where it would sleep. */
+  private String sleep = "sleep 0.1";
+
   private String filledIn(String text, Map<String, String> environment)
       throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(SHELL), "no bash here");
@@ -39,7 +42,7 @@ class InitContainerScriptTest {
             .replace("/dev/termination-log", directory + "/termination-log")
             .replace("/proc/sys/kernel/random/", directory + "/")
             .replace("operator_timeout=20", "operator_timeout=0")
-            .replace("sleep 2", Files.exists(directory.resolve("boot_id")) ? "exit 0" : "sleep 0.1")
+            .replace("sleep 2", Files.exists(directory.resolve("boot_id")) ? "exit 0" : sleep)
             .replace("/advertised/", directory + "/")
             .replace("/etc/aerospike/", directory + "/out-"));
     Files.writeString(directory.resolve("in-aerospike.conf"), text);
@@ -91,23 +94,10 @@ class InitContainerScriptTest {
   void waitsForAllAccessAddresses() throws IOException, InterruptedException {
     Path addressFile = directory.resolve("addresses");
     Files.writeString(addressFile, "MY_ACCESS_ADDRESS=203.0.113.7");
-    Thread teller =
-        Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    TimeUnit.MILLISECONDS.sleep(700);
-                    Files.writeString(
-                        addressFile,
-                        "MY_ACCESS_ADDRESS=203.0.113.7 MY_ALTERNATE_ACCESS_PORT=31234");
-                  } catch (IOException | InterruptedException failed) {
-                    throw new AssertionError(failed);
-                  }
-                });
+    sleep = "echo -n ' MY_ALTERNATE_ACCESS_PORT=31234' >> " + addressFile;
 
     assertThat(filledIn("a MY_ACCESS_ADDRESS\nb MY_ALTERNATE_ACCESS_PORT\n", Map.of()))
         .isEqualTo("a 203.0.113.7\nb 31234\n");
-    teller.join();
   }
 
   @Test

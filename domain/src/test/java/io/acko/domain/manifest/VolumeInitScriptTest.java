@@ -91,24 +91,22 @@ class VolumeInitScriptTest {
   @Test
   void waitTaskBlocksDuringPrepare() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
-    Process gate = start("wait");
-    assertThat(gate.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
+    Process gate = startUntilItWaits("wait");
 
     order("start");
 
-    assertThat(gate.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    resume(gate);
     assertThat(gate.exitValue()).isZero();
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
 
   @Test
   void readsLateCommand() throws IOException, InterruptedException {
-    Process process = start("prepare");
-    assertThat(process.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
+    Process process = startUntilItWaits("prepare");
 
     order("prepare 1 data=deleteFiles");
 
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    resume(process);
     assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
   }
 
@@ -116,13 +114,12 @@ class VolumeInitScriptTest {
   @Test
   @Tag("B049")
   void survivesScriptUpdateWhileRunning() throws IOException, InterruptedException {
-    Process process = start("prepare");
-    assertThat(process.waitFor(700, TimeUnit.MILLISECONDS)).isFalse();
+    Process process = startUntilItWaits("prepare");
     write("volumes.sh", "exit 9\n".repeat(2_000));
 
     order("prepare 1 data=deleteFiles");
 
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    resume(process);
     assertThat(process.exitValue()).isZero();
     assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
   }
@@ -309,6 +306,20 @@ class VolumeInitScriptTest {
   private int runUntilItWaits(String task) throws IOException, InterruptedException {
     sleep = "exit " + WAITS;
     return run(task).code();
+  }
+
+  /** Returns when the script has begun its first pause, which lasts until {@link #resume}. */
+  private Process startUntilItWaits(String task) throws IOException {
+    sleep = "echo paused; read -r _";
+    Process process = start(task);
+    assertThat(process.inputReader().lines().anyMatch("paused"::equals)).as("waits").isTrue();
+    return process;
+  }
+
+  private static void resume(Process process) throws IOException, InterruptedException {
+    process.getOutputStream().write('\n');
+    process.getOutputStream().flush();
+    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
   }
 
   private void order(String text) throws IOException {

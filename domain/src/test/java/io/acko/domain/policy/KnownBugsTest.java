@@ -315,6 +315,7 @@ class KnownBugsTest {
   /** Two controllers compete for spec.size. */
   @Test
   @Tag("B149")
+  @Tag("full")
   void flappingSizeRemovesNoPod() {
     TestCluster cluster = ScaleDowns.scaledUp(3, 5);
     for (int i = 0; i < 80; i++) {

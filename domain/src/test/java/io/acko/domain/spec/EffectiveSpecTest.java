@@ -3,6 +3,7 @@ package io.acko.domain.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.PropertySeed;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cluster's values take precedence over overrides, and those over the template, as in ACKO. */
 class EffectiveSpecTest {
-  private static final long SEED = Long.getLong("template.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
   private static final ObjectNames NAMES = new ObjectNames(new ClusterKey("data", "demo"));
 
   private static JsonObject effective(String spec, String template) {
@@ -138,7 +139,7 @@ class EffectiveSpecTest {
       JsonObject below = documents.mutated(documents.mutated(template)).asMap();
       JsonObject effective = EffectiveSpec.of(one, below, NAMES);
       assertThat(EffectiveSpec.of(effective, below, NAMES))
-          .as("-Dtemplate.seed=%d, document %d", SEED, i)
+          .as("-Dproperty.seed=%d, document %d", SEED, i)
           .isEqualTo(effective);
     }
   }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +62,7 @@ class ForbiddenNamespaceTest {
   }
 
   @Test
+  @Tag("full")
   void notSyncedIfAllForbiddenOrListFails() {
     try (ClusterWatch forbidden = watching("gone");
         ClusterWatch early = watching("a", "broken")) {
@@ -79,6 +81,7 @@ class ForbiddenNamespaceTest {
   }
 
   @Test
+  @Tag("full")
   void forbiddenLeaseIsNamed() {
     Duration second = Duration.ofSeconds(1);
     var settings =

@@ -34,6 +34,7 @@ class RealAdapterSimulationTest {
   }
 
   @Test
+  @Tag("full")
   void basicWorkloadMatchesSimulatedAdapter() {
     SimulationResult wire =
         Simulation.run(Scenario.basic().with(RealAdapterSimulationTest::fairly));

@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.conffile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.acko.domain.PropertySeed;
 import io.acko.domain.failure.Reading;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every syntax tree survives writing and parsing. */
 class ConfRoundTripTest {
-  private static final long SEED = Long.getLong("conf.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
   private static final String WORD = "abcxyz0129-_./:,;=~%$\"'<>()[]é";
 
   @Test
@@ -24,7 +25,7 @@ class ConfRoundTripTest {
     for (int i = 0; i < 2000; i++) {
       ConfFile conf = new ConfFile(items(random, 0));
       assertThat(ConfParser.parse(conf.text()))
-          .as("-Dconf.seed=%d, tree %d", SEED, i)
+          .as("-Dproperty.seed=%d, tree %d", SEED, i)
           .isEqualTo(new Reading.Known<>(conf));
     }
   }
@@ -37,7 +38,7 @@ class ConfRoundTripTest {
       String noisy =
           conf.text().replace("\t", "  \t").replace("\n", "   # a { comment }\r\n\r\n# x\n");
       assertThat(ConfParser.parse(noisy))
-          .as("-Dconf.seed=%d, tree %d", SEED, i)
+          .as("-Dproperty.seed=%d, tree %d", SEED, i)
           .isEqualTo(new Reading.Known<>(conf));
     }
   }

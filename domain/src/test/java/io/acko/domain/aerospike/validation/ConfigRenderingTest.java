@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.PropertySeed;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How each form of {@code aerospikeConfig} is rendered. */
 class ConfigRenderingTest {
-  private static final long SEED = Long.getLong("config.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
 
   // Includes forms that ACKO's renderer does not support.
   @ParameterizedTest
@@ -180,7 +181,7 @@ class ConfigRenderingTest {
       }
       ConfigValidationResult review = ConfigValidations.of(config);
       assertThat(ConfParser.parse(review.conf().text()))
-          .as("-Dconfig.seed=%d, configuration %d: %s", SEED, i, config)
+          .as("-Dproperty.seed=%d, configuration %d: %s", SEED, i, config)
           .isEqualTo(new Reading.Known<>(review.conf()));
     }
   }

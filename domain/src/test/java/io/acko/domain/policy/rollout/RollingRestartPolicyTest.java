@@ -243,6 +243,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void approvalDoesNotCoverNextRollout() {
     TestCluster cluster = withCanary();
     takenWithin(cluster, Duration.ofMinutes(10));

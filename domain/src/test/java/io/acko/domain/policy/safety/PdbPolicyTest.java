@@ -75,6 +75,7 @@ class PdbPolicyTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("unrest")
+  @Tag("full")
   void blocksEvictionsWhileUnstable(String what, Consumer<TestCluster> change) {
     TestCluster cluster = TestCluster.stable(3);
     change.accept(cluster);

@@ -187,6 +187,7 @@ class ReadinessGatePolicyTest {
    * four nodes; 81 is coprime to the number of combinations.
    */
   @Test
+  @Tag("full")
   void neverEmptiesService() {
     List<String> keys = List.of(TestCluster.KEY, OTHER, "0");
     List<String> sizes = List.of("0", "1", "2", "3", "4");

@@ -11,11 +11,13 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScaleUpCalculatorTest {
 
   @Test
+  @Tag("full")
   void neverScalesDownOrExceedsEightNodes() {
     for (int from = 2; from <= 8; from++) {
       for (int racks = 1; racks <= 3; racks++) {

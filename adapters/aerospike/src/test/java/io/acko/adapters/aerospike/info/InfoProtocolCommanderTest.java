@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InfoProtocolCommanderTest {
@@ -45,6 +46,7 @@ class InfoProtocolCommanderTest {
 
   /** A command without a response may have been executed. */
   @Test
+  @Tag("full")
   void neverRetriesCommand() throws IOException {
     servers.start("A1");
     AerospikeEndpoint node = servers.addresses().getFirst();
@@ -63,6 +65,7 @@ class InfoProtocolCommanderTest {
   }
 
   @Test
+  @Tag("full")
   void distinguishesMissingResponseFromRejection() throws IOException {
     servers.start("A1");
     AerospikeEndpoint node = servers.addresses().getFirst();
@@ -99,7 +102,8 @@ class InfoProtocolCommanderTest {
                 List.of(new HostAndPort("demo-0-2.demo", 3002), new HostAndPort("10.0.0.3", 3002))),
             new AlumniReset(),
             new Recluster())) {
-      assertThat(control.execute(node, order, WITHIN)).isEqualTo(Map.of("any", new Done()));
+      assertThat(control.execute(node, order, Duration.ofMinutes(1)))
+          .isEqualTo(Map.of("any", new Done()));
     }
     assertThat(received)
         .containsExactly(

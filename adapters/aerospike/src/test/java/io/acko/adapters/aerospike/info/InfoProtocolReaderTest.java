@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InfoProtocolReaderTest {
 
   private static final Duration WITHIN = Duration.ofMillis(700);
+  private static final Duration LONG = Duration.ofMinutes(1);
 
   private final AerospikeInfoReader probe = new InfoProtocolReader();
   private final WireServers servers = new WireServers();
@@ -43,7 +44,7 @@ class InfoProtocolReaderTest {
   }
 
   private Map<String, Reading<AerospikeNodeInfo>> ask() {
-    return probe.read(servers.addresses(), WITHIN);
+    return probe.read(servers.addresses(), LONG);
   }
 
   private static String why(Reading<AerospikeNodeInfo> reading) {
@@ -72,11 +73,12 @@ class InfoProtocolReaderTest {
   }
 
   @Test
+  @Tag("full")
   void unresponsiveNodesShareOneDeadline() throws IOException {
     servers.behave("A1", new ServerBehaviour.Mute());
     servers.behave("A2", new ServerBehaviour.Mute());
     long start = System.nanoTime();
-    Map<String, Reading<AerospikeNodeInfo>> readings = ask();
+    Map<String, Reading<AerospikeNodeInfo>> readings = probe.read(servers.addresses(), WITHIN);
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(WITHIN.multipliedBy(2));
     assertThat(why(readings.get("pod-A1"))).isEqualTo("no response within 700 ms");
     assertThat(why(readings.get("pod-A2"))).isEqualTo("no response within 700 ms");
@@ -84,6 +86,7 @@ class InfoProtocolReaderTest {
   }
 
   @Test
+  @Tag("full")
   void slowSenderStopsAtDeadline() throws IOException {
     InetAddress host = InetAddress.getByName("127.8.255.1");
     try (ServerSocket dripping = new ServerSocket(0, 5, host)) {
@@ -153,7 +156,7 @@ class InfoProtocolReaderTest {
     InfoResponder honest = servers.answers("A1");
     AerospikeEndpoint address =
         servers.startOther("odd", command -> honest.answer(command).replace(from, to));
-    AerospikeNodeInfo node = probe.read(List.of(address), WITHIN).get("odd").known().orElseThrow();
+    AerospikeNodeInfo node = probe.read(List.of(address), LONG).get("odd").known().orElseThrow();
     assertThat(node.membership().size().is(3)).isEqualTo(from.equals(to));
     assertThat(node.membership().member().is(true)).isTrue();
   }
@@ -161,6 +164,7 @@ class InfoProtocolReaderTest {
   /** Compares with one node in the same run, to be independent of the machine's speed. */
   @Test
   @Tag("F152")
+  @Tag("full")
   void queriesNodesInParallel() throws IOException {
     for (String id : List.of("A4", "A5", "A6", "A7", "A8")) {
       servers.start(id);
@@ -187,12 +191,13 @@ class InfoProtocolReaderTest {
   }
 
   @Test
+  @Tag("full")
   void closesAllConnections() throws IOException {
     servers.behave("A1", new ServerBehaviour.Mute());
     servers.behave("A2", new ServerBehaviour.Garbage());
-    ask();
+    probe.read(servers.addresses(), WITHIN);
     servers.behave("A2", new ServerBehaviour.Failing("ERROR:9:timeout"));
-    ask();
+    probe.read(servers.addresses(), WITHIN);
     assertThat(servers.openedConnections()).isEqualTo(6);
     assertThat(servers.connectionsGone()).as("all connections are closed").isTrue();
   }

@@ -8,10 +8,12 @@ import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
   /** A name that fails to resolve without a DNS query, because it has an empty label. */
   private static final String UNRESOLVABLE = "demo..invalid";

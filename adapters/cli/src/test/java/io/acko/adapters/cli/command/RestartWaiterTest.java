@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code acko restart --wait} against the operator on a simulated cluster. */
@@ -46,6 +47,7 @@ class RestartWaiterTest {
   }
 
   @Test
+  @Tag("full")
   void redrawsOneBarOnATerminal() {
     terminal = true;
 
@@ -126,6 +128,7 @@ class RestartWaiterTest {
   }
 
   @Test
+  @Tag("full")
   void outlastsAShortOutageOfTheApiServer() {
     create();
     unreadable = true;

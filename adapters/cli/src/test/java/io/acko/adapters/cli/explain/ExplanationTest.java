@@ -27,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class ExplanationTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void everyFieldIsExplained(CustomResourceDefinitions definition) {
     for (CrdField field : SchemaFieldList.of(definition).all()) {
       assertThat(explanation(field.path())).as(field.path()).startsWith(field.path() + "\n");
@@ -86,6 +88,7 @@ class ExplanationTest {
   }
 
   @Test
+  @Tag("full")
   void explainsEveryParameterAndSectionByFullPath() {
     for (ConfigParameter one : NEWEST.parameters()) {
       assertThat(explanation(one.context() + "/" + one.name()))
@@ -144,6 +147,7 @@ class ExplanationTest {
   }
 
   @Test
+  @Tag("full")
   void everyRuleIsExplainedByItsId() {
     for (ValidationRule rule : RuleCatalog.ALL) {
       assertThat(explanation(rule.id()))

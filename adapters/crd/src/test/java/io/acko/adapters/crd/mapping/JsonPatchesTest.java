@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.acko.domain.Doc;
+import io.acko.domain.PropertySeed;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.RandomDocuments;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonPatchesTest {
-  private static final long SEED = Long.getLong("patch.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
 
   @ParameterizedTest
   @CsvSource(
@@ -43,7 +44,7 @@ class JsonPatchesTest {
       JsonArray patch = JsonPatches.diff(before, after);
 
       assertThat(JsonPatches.apply(before, patch))
-          .as("-Dpatch.seed=%d, document %d: %s", SEED, i, patch)
+          .as("-Dproperty.seed=%d, document %d: %s", SEED, i, patch)
           .isEqualTo(after);
       assertThat(patch.isEmpty()).isEqualTo(before.equals(after));
     }

@@ -3,6 +3,7 @@ package io.acko.adapters.crd.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.acko.domain.PropertySeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,14 +55,14 @@ class YamlErrorExplainerTest {
   @Test
   void everySyntaxErrorIsOneLineWithAPosition() throws IOException {
     String sample = Files.readString(SAMPLE);
-    long seed = Long.getLong("yaml.seed", System.nanoTime());
+    long seed = PropertySeed.VALUE;
     Random random = new Random(seed);
     int broken = 0;
     for (int i = 0; i < TEXTS; i++) {
       String text = mutated(sample, random);
       Optional<String> error = error(text);
       assertThat(error.orElse("f:1:1: fine; nothing"))
-          .as("-Dyaml.seed=%d, text %d:%n%s", seed, i, text)
+          .as("-Dproperty.seed=%d, text %d:%n%s", seed, i, text)
           .matches("f:\\d+(:\\d+)?: .+; .+");
       broken += error.isPresent() ? 1 : 0;
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
+  @Tag("full")
   void queuesExcessRequestsInOrder() {
     ConcurrencyLimiter limit = withOneSlowOf(1);
     assertThat(limit.hasWaitingRequests()).isFalse();
@@ -99,6 +101,7 @@ class ConcurrencyLimiterTest {
   }
 
   @Test
+  @Tag("full")
   void dropsQueuedRequestAfterLeaseExpires() {
     ConcurrencyLimiter limit = withOneSlowOf(1);
     CompletableFuture<ApiResponse> stale = waiting(limit, "/stale");

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
+@Tag("full")
 class BackupFaultsTest {
 
   private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();
@@ -53,21 +54,18 @@ class BackupFaultsTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("full")
   void backupSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.BACKUP, fault, NO_BUG)).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
-  @Tag("full")
   void restoreSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.RESTORE, fault, NO_BUG)).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"DELETE_JOB", "KILL_OPERATOR", "LOSE_RESPONSE"})
-  @Tag("full")
   void scheduleSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.RETENTION, fault, NO_BUG)).isEmpty();
   }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups, restores and schedules against the simulated cluster, one behaviour at a time. */
@@ -58,6 +59,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void wrongCredentialsAreReportedOnceAndRetriedOnlyByForce() {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
@@ -82,6 +84,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void unreachableStoreFailsABackupAfterTenAttempts() {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
@@ -96,6 +99,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void runningRetryStillNamesTheLastFailure() {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
@@ -151,6 +155,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void backupWaitsWhileAServerIsDown() {
     BackupFixture fixture = withRecords();
     ObjectKey pod = fixture.env.user().pods().getLast().key();
@@ -211,6 +216,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void bootstrapRestoreOutlastsALongOutageOfTheStore() {
     BackupFixture fixture = withBackup();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
@@ -223,6 +229,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void backupThatVanishedBeforeTheFirstWriteLeavesNoPartialRestore() {
     BackupFixture fixture = withBackup();
 
@@ -264,6 +271,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void scheduleKeepsItsNewestBackupsAndNoOthers() {
     BackupFixture fixture = withRecords();
     fixture.addBackup(OLD, "owner.default.another");
@@ -287,6 +295,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void resumedScheduleMakesUpOnlyForTheLastMissedBackup() {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
@@ -302,6 +311,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void failingScheduleKeepsThreeFailuresAndEveryBackup() {
     BackupFixture fixture = withRecords();
     IntStream.rangeClosed(1, 3)
@@ -319,6 +329,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void retentionKeepsABackupThatARestoreStillNeeds() {
     BackupFixture fixture = withRecords();
     fixture.addBackup(OLD, "owner.default.hourly");
@@ -330,6 +341,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void scheduleOffersToConfirmANewerManualBackup() {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
@@ -344,6 +356,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void failedRetentionDoesNotStopTheBackups() {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
@@ -357,6 +370,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void scheduleIsOverdueWhileItsBackupWaits() {
     BackupFixture fixture = withRecords();
     fixture.env.user().spec().hibernated(true);
@@ -369,6 +383,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void rejectedBackupIsExplainedInTheScheduleStatus() {
     BackupFixture fixture = withRecords();
     fixture
@@ -439,6 +454,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void retryAfterARefusedJobChecksForRecordsAgain() {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
@@ -460,6 +476,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void restoreIsRepeatedIfANodeRestartsAlthoughTheCountMatches() {
     BackupFixture fixture = withRecords();
     fixture.addBackup(OLD, "owner.none");
@@ -493,6 +510,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void jobThatCannotBeDeletedDoesNotStopTheSchedule() {
     BackupFixture fixture = withRecords();
     fixture.schedule();

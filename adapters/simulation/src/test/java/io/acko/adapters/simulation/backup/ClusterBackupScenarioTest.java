@@ -35,6 +35,7 @@ class ClusterBackupScenarioTest {
   private BackupFixture fixture = withBackup();
 
   @Test
+  @Tag("full")
   void scheduleResumesOnlyAfterTheBootstrapHasOutlastedAnOutage() {
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     recreateWithBootstrap();

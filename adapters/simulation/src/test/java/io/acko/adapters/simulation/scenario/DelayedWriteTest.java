@@ -9,12 +9,14 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.domain.plan.WriteStep;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A leader is paused just before evicting a pod, and its successor has a different plan (ADR 0047).
  */
+@Tag("full")
 class DelayedWriteTest {
 
   private static final Duration SETTLE_TIME = Duration.ofMinutes(10);

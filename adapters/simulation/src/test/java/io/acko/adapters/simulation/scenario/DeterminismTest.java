@@ -3,25 +3,31 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bulk seeds also replay some runs of every profile. */
 class DeterminismTest {
 
   @Test
+  @Tag("full")
   void aSecondRunOfASeedIsTheSame() {
     assertThat(LongStream.of(200, 400, 600))
         .allMatch(seed -> Simulation.run(seed).traceHash() == Simulation.run(seed).traceHash());
   }
 
   @Test
+  @Tag("full")
   void differentSeedsGiveDifferentRuns() {
     assertThat(Simulation.run(1).traceHash()).isNotEqualTo(Simulation.run(2).traceHash());
   }
 
+  /** Like the wall clock, the counter gives each run another time, but never the same by chance. */
   @Test
   void detectsWallClockUse() {
+    AtomicLong wallClockMillis = new AtomicLong();
     Scenario leaky =
         Scenario.basic()
             .with(
@@ -29,7 +35,7 @@ class DeterminismTest {
                     env ->
                         env.engine()
                             .after(
-                                Duration.ofNanos(System.nanoTime() % 1_000_000_000),
+                                Duration.ofMillis(wallClockMillis.incrementAndGet()),
                                 () -> env.engine().addTrace("leak", "wall clock", "")));
 
     assertThat(Simulation.run(leaky).traceHash()).isNotEqualTo(Simulation.run(leaky).traceHash());

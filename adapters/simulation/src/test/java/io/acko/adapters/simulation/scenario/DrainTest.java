@@ -126,6 +126,7 @@ class DrainTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void drainsLoseNoRecordWhileTheSpecIsNotApplied(NodeDrains.Mode mode) {
     assertThat(new NodeDrains(env).run(mode, 3, TIMEOUT)).isEqualTo(3);
 
@@ -135,6 +136,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("full")
   void blocksSecondEvictionWithoutTheOperatorWhileARackHasNoPod() {
     env.user().spec().racks(5);
     env.user().applySpec();

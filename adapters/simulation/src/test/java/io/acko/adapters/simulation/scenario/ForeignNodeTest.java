@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Aerospike nodes that the operator does not manage, or that a user reconfigured manually. */
@@ -110,6 +111,7 @@ class ForeignNodeTest {
   }
 
   @Test
+  @Tag("full")
   void duplicateNodeIdBlocksDisruptions() {
     Server duplicate = outside(FIRST.name());
 

@@ -12,6 +12,7 @@ import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fills a namespace on simulated servers, and then adds room. */
@@ -44,6 +45,7 @@ class FullNamespaceTest {
 
   /** As on server 8.1.2, where a 256 MiB file took no more records at 69.6%. */
   @Test
+  @Tag("full")
   void reportsFileWithoutFreeBlocksAndAcceptsLargerFilesize() {
     env.user().spec().pvcs(true);
     start(JsonObject.build().put("filesize", 128 * MIB).build());
@@ -58,6 +60,7 @@ class FullNamespaceTest {
   }
 
   @Test
+  @Tag("full")
   void fullClusterWithRefillAcceptsLargerFilesize() {
     env.user().spec().pvcs(true).refill(true);
     start(JsonObject.build().put("filesize", 128 * MIB).build());

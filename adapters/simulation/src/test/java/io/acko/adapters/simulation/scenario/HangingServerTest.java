@@ -11,10 +11,12 @@ import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server stays unready during a replication factor change. */
+@Tag("full")
 class HangingServerTest {
   private static final ObjectKey HANGING =
       new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), "demo-0-1");

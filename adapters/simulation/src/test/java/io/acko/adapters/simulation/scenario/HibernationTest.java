@@ -10,6 +10,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hibernation under client writes. {@link CrashDuringChangeTest} covers operator crashes. */
@@ -18,6 +19,7 @@ class HibernationTest {
   private final SimulationEnvironment env = cluster.env;
 
   @Test
+  @Tag("full")
   void resumesAllPodsBeforeApplyingSpecChanges() {
     cluster.spec().racks(2).size(4);
     cluster.start();
@@ -50,6 +52,7 @@ class HibernationTest {
 
   /** Control for the test above. */
   @Test
+  @Tag("full")
   void losesWritesWithoutMinClusterSize() {
     cluster.spec().racks(2).size(4).replicationFactor(1);
     cluster.start();

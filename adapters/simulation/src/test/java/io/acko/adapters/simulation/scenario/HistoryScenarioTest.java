@@ -88,6 +88,7 @@ class HistoryScenarioTest {
 
   @Test
   @Tag("B206")
+  @Tag("full")
   void fullClusterMovesToNewRacks() {
     spec.size(8).gracePeriodSeconds(2);
     create();
@@ -130,6 +131,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void replicationFactorThatWouldEvictIsNotRaisedWhileAMemberIsAway() {
     spec.expiration(true).storageEngine(evictingAt(25));
     create();
@@ -166,6 +168,7 @@ class HistoryScenarioTest {
 
   @ParameterizedTest(name = "hibernates: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("full")
   void serversStopOnlyAfterTheCutoffOfAnEvictionIsRemoved(boolean hibernates) {
     spec.size(hibernates ? 3 : 1).pvcs(true).expiration(true);
     env.operator().start();
@@ -194,6 +197,7 @@ class HistoryScenarioTest {
 
   @ParameterizedTest
   @MethodSource("changesBesideSmallerMemory")
+  @Tag("full")
   void smallerMemoryWaitsUntilTheRecordsFit(Consumer<SpecBuilder> change) {
     spec.size(2).expiration(true).storageEngine(evictingAt(25));
     create();
@@ -225,6 +229,7 @@ class HistoryScenarioTest {
 
   @ParameterizedTest
   @MethodSource("editsOfAHibernatedCluster")
+  @Tag("full")
   void resumeWaitsUntilAnUnsafeEditIsTakenBack(
       Consumer<SpecBuilder> interrupted, Consumer<SpecBuilder> unsafe) {
     UnaryOperator<SpecBuilder> initial =
@@ -251,6 +256,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void removedRackResumesWithTheNewReplicationFactor() {
     spec.size(4).racks(2).rackWithOwnFiles(2).replicationFactor(3).pvcs(true);
     create();
@@ -307,6 +313,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void pairedClusterSurvivesTheLossOfAZoneAfterChanges() {
     spec.size(4).racks(2).zones(true);
     create();
@@ -380,6 +387,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void exemptionWithoutItsNoticeIsAViolation() {
     env.operator().injectedBug(InjectedBugs.alteringStatus(HistoryScenarioTest::withoutDataAtRisk));
     create();

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Labels and volume sizes change without a restart, and a larger file waits for its volume. */
@@ -55,6 +56,7 @@ class InPlaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void largerFileWaitsForTheCapacity() {
     expandSlowly();
 
@@ -64,6 +66,7 @@ class InPlaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void largerFileAlsoWaitsForTheVolumesOfARemovedRack() {
     spec.racks(1);
     expandSlowly();

@@ -53,6 +53,7 @@ class InvalidEditTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void recoversAfterRevert(InvalidEdit edit) {
     begin();
     List<String> before = ClusterSnapshot.of(env);

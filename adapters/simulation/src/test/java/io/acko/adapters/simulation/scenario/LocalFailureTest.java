@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An object that cannot be written holds up only what depends on it. */
@@ -50,6 +51,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void racksAreReplacedAndPodsRestartedWhileAServiceKeepsFailing() {
     List<Uid> old = podUids();
     fail(SERVICE, "demo", ApiFault.webhookDown());
@@ -68,6 +70,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aRollingRestartIsNotStarvedByFrequentRetries() {
     List<Uid> old = podUids();
     fail(SERVICE, "demo", ApiFault.serverError());
@@ -94,6 +97,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aFailingPdbHoldsUpTheRestartButNotAScaleUp() {
     List<Uid> old = podUids();
     fail(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb", ApiFault.serverError());
@@ -109,6 +113,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void retryAfterIsHonoredAndNeverCounted() {
     List<Uid> old = podUids();
     Duration retryAfter = Duration.ofSeconds(20);
@@ -127,6 +132,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aForeignMetricsServiceDegradesOnlyMonitoring() {
     ObjectKey key = ObjectKey.of("default", new ObjectRef(ObjectKind.SERVICE, METRICS));
     JsonObject metadata =
@@ -140,6 +146,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aRejectedMetricsServiceDegradesOnlyMonitoring() {
     fail(
         SERVICE,
@@ -150,6 +157,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aWriteThatKeepsConflictingBacksOffAndStopsNoRollout() {
     List<Uid> old = podUids();
     fail(SERVICE, "demo", ApiFault.conflict());
@@ -164,6 +172,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aWriteWithoutEffectBacksOffAndIsReported() {
     StoredObject service = env.kubernetes().store().list(SERVICE).iterator().next();
     fail(

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ class MissingMemberTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+  @Tag("full")
   void reportsUnreachableNodeAtEveryPhaseOfThePoll(int second) {
     start(3);
     env.engine().run(Duration.ofSeconds(second));
@@ -132,6 +134,7 @@ class MissingMemberTest {
   }
 
   @Test
+  @Tag("full")
   void changesByTheOperatorEmitNoMemberEvents() {
     env.user().spec().pvcs(true);
     start(3);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class MutatingAdmissionTest {
 
   @ParameterizedTest
   @CsvSource({"true,false", "false,true", "true,true"})
+  @Tag("full")
   void everyChangeCompletesWithOnlyTheRestartsThatItNeeds(boolean pods, boolean statefulSets) {
     user.spec().cpuRequest("500m");
     install(pods, statefulSets);
@@ -123,6 +125,7 @@ class MutatingAdmissionTest {
   }
 
   @Test
+  @Tag("full")
   void backsOffAndReportsAWebhookWithADifferentResultEachTime() {
     store.mutate(
         (key, set) ->
@@ -138,6 +141,7 @@ class MutatingAdmissionTest {
   }
 
   @Test
+  @Tag("full")
   void neverRestartsAPodTwiceForTheSameRevision() {
     assertCompletesWithNewPods(2);
     AtomicBoolean installed = removeHashFromNewPods();

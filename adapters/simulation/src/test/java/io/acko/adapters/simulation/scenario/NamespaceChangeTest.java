@@ -17,6 +17,7 @@ import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adds and removes Aerospike namespaces with a rolling restart. */
@@ -31,6 +32,7 @@ class NamespaceChangeTest {
   private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
 
   @Test
+  @Tag("full")
   void newNamespaceKeepsWritesDuringSecondChange() {
     begin("test");
     want("test", "more");
@@ -67,6 +69,7 @@ class NamespaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void removesEmptyNamespaceWithoutOverride() {
     begin("test", "more");
     want("test");
@@ -74,6 +77,7 @@ class NamespaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void renamedNamespaceBlocksUntilDataLossIsAllowed() {
     begin("test", "more");
     more.fill();
@@ -97,6 +101,7 @@ class NamespaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void keepsUnreadyPodThatAloneHasNamespace() {
     begin("test");
     AtomicBoolean answers = new AtomicBoolean();
@@ -136,6 +141,7 @@ class NamespaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void scaleDownToOneKeepsReplicasUntilAllowed() {
     begin("test");
     load.fill();

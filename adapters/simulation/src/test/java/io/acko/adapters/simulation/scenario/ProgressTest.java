@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -68,6 +69,7 @@ class ProgressTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("changes")
+  @Tag("full")
   void countsThePodsAndEstimatesTheEnd(
       String name, Consumer<SpecBuilder> edit, double medianError, List<String> pods) {
     start(edit);
@@ -96,6 +98,7 @@ class ProgressTest {
   }
 
   @Test
+  @Tag("full")
   void newOperatorProcessContinuesTheCountAndTheEstimate() {
     start(spec -> spec.image(IMAGE));
     await(() -> progress().filter(one -> one.currentPod() == 3).isPresent());
@@ -117,6 +120,7 @@ class ProgressTest {
   }
 
   @Test
+  @Tag("full")
   void pausedChangeHasNoEstimateAndItsPauseIsNotMeasured() {
     start(spec -> spec.image(IMAGE));
     await(() -> progress().filter(one -> one.currentPod() == 2).isPresent());

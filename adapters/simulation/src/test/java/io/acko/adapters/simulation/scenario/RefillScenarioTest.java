@@ -174,6 +174,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void upgradeWithKeepBringsDeletedRecordsBack() {
     Run run = new Run().apply(UPGRADE.replace("Refill", "Keep"));
 
@@ -192,6 +193,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void operationStartsWithThePodThatCrashed() {
     Run run = new Run();
     run.env.kubernetes().crash(pod("demo-0-1"));
@@ -217,6 +219,7 @@ class RefillScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void survivesOperatorOutageOfThreeMinutes(Moment moment) {
     Run run =
         new Run().at(moment, one -> stopOperator(one, Duration.ofMinutes(3))).apply(OPERATION);
@@ -226,6 +229,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void podKeepsItsRecordsIfTheOperatorStaysAway() {
     Run run =
         new Run()
@@ -238,6 +242,7 @@ class RefillScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void crashOfAnotherNodeAbandonsTheRefillUntilTheWipe(Moment moment) {
     Run run = new Run().at(moment, one -> one.env.kubernetes().crash(pod(PEER))).apply(OPERATION);
 
@@ -262,6 +267,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void reportsTheLossOfTheOnlyOtherVolumeAfterTheWipe() {
     Run run = new Run();
     run.patch("{\"size\": 2, \"lifecycle\": {\"cacheNamespaces\": [\"test\"]}}");
@@ -284,6 +290,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void lossOfAnotherVolumeRightAfterTheWipeLosesNothing() {
     Run run =
         new Run()
@@ -308,6 +315,7 @@ class RefillScenarioTest {
 
   @ParameterizedTest
   @EnumSource(names = {"AUTHORIZED", "EMPTIED", "STARTED"})
+  @Tag("full")
   void podThatReplacesADeletedReplacementIsNotEmptied(Moment moment) {
     Run run =
         new Run().at(moment, one -> one.env.user().delete(Kinds.POD, TARGET)).apply(OPERATION);
@@ -317,6 +325,7 @@ class RefillScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void lostStatusEmptiesAPodAtMostOnce(Moment moment) {
     Run run = new Run().at(moment, one -> one.env.user().wipeStatus()).apply(OPERATION);
 
@@ -325,6 +334,7 @@ class RefillScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void secondChangeOrScaleUpBringsNoRecordBack(Moment moment) {
     for (String patch : List.of("{\"size\": 4}", "{\"image\": \"aerospike:ce-8.1.2.1\"}")) {
       Run run = new Run().at(moment, one -> one.patch(patch)).apply(UPGRADE);

@@ -8,11 +8,13 @@ import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** With replication factor 3, a node may fail while the operator disrupts a different one. */
+@Tag("full")
 class ReplicationFactorThreeTest {
 
   private static final Duration SETTLE_TIME = Duration.ofMinutes(10);

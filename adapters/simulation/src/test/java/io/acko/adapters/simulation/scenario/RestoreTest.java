@@ -83,6 +83,7 @@ class RestoreTest {
   @ParameterizedTest(name = "hibernated: {0}")
   @ValueSource(booleans = {false, true})
   @Tag("B198")
+  @Tag("full")
   void adoptsOrphanedObjectsAndKeepsTheirPvcs(boolean hibernated) {
     start();
     ClusterPhase phase = hibernated ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED;
@@ -126,6 +127,7 @@ class RestoreTest {
 
   @ParameterizedTest(name = "after {0} restarts")
   @ValueSource(ints = {1, 2, 3})
+  @Tag("full")
   void statusLossRestartsEachPodOfAnOperationOnce(int restarts) {
     start();
     user.spec().operation("PodRestart", "one");
@@ -147,6 +149,7 @@ class RestoreTest {
   /** A cluster from ACKO has the same objects as one that sets ACKO's default. */
   @ParameterizedTest
   @ValueSource(strings = {"demo", UNIQUE})
+  @Tag("full")
   void keepsItsDefaultClusterName(String name) {
     if (name.equals(UNIQUE)) {
       user.spec().withoutClusterName();

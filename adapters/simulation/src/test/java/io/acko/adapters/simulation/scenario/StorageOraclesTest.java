@@ -23,6 +23,7 @@ class StorageOraclesTest {
   private static final Scenario REFILL = Scenario.deletes(1).withChoices(ChoiceScript.NONE);
 
   @Test
+  @Tag("full")
   void refillRestartBringsNoDeletedRecordBack() {
     SimulationResult result = Simulation.run(REFILL);
 
@@ -33,6 +34,7 @@ class StorageOraclesTest {
   }
 
   @Test
+  @Tag("full")
   void podThatIsOutdatedWhileItStartsIsRefilledAgain() {
     SimulationResult result =
         Simulation.run(REFILL.with(StorageOraclesTest::changeSpecDuringFirstRefill));
@@ -62,12 +64,14 @@ class StorageOraclesTest {
   }
 
   @Test
+  @Tag("full")
   void detectsRestartThatKeepsDeletedRecords() {
     assertThat(oracles(Simulation.run(REFILL.with(RefillBugs.keepsTheData()))))
         .contains("ResurrectionOracle");
   }
 
   @Test
+  @Tag("full")
   void detectsWipeAfterCrash() {
     SetupHook crashAfterRefills =
         env ->
@@ -103,6 +107,7 @@ class StorageOraclesTest {
   }
 
   @Test
+  @Tag("full")
   void indexAndUdfSurviveHibernation() {
     HibernationFixture cluster = hibernated();
     cluster.resume();
@@ -112,6 +117,7 @@ class StorageOraclesTest {
   }
 
   @Test
+  @Tag("full")
   void detectsMetadataLostInHibernation() {
     HibernationFixture cluster = hibernated();
     pvcs(cluster).forEach(pvc -> cluster.env.aerospike().mesh().wipe(pvc + "/aerospike-smd"));

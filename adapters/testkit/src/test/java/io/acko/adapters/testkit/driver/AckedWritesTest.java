@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.engine.Seed;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +130,7 @@ class AckedWritesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("full")
   void singleNodeFailuresLoseNoAcknowledgedWrite(long seed) {
     RandomStream random = new Seed(seed).stream("losses");
     four(random.happens(0.5));

@@ -1,5 +1,8 @@
 package io.acko.adapters.testkit.driver;
 
+import org.junit.jupiter.api.Tag;
+
+@Tag("full")
 class TcpReportTest extends ReportContract {
   @Override
   ClusterDriver body(long seed) {

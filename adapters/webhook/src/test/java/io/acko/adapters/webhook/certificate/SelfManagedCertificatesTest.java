@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replicas share certificates, and the API server always trusts the ones they serve. */
@@ -139,6 +140,7 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
+  @Tag("full")
   void staysTrustedThroughoutRotation() {
     begun();
     Optional<CertifiedKey> before = leader.served;
@@ -159,6 +161,7 @@ class SelfManagedCertificatesTest {
   }
 
   @Test
+  @Tag("full")
   void newLeaderContinuesRotation() {
     begun();
     now = now.plus(Duration.ofDays(250));

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BodyReaderTest {
@@ -53,6 +54,7 @@ class BodyReaderTest {
   }
 
   @Test
+  @Tag("full")
   void failedReadsReleaseBudget() throws IOException {
     List<RequestBody.Complete> held = filled();
     held.forEach(reader::release);

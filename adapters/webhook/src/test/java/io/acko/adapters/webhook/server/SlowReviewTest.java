@@ -15,8 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SlowReviewTest {
   private static final byte[] SLOW =
       review("\"size\":3,\"templateRef\":{\"name\":\"slow\"}").getBytes(StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.aerospike.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.PropertySeed;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.RawRow;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
@@ -16,13 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the simulated server starts with every configuration that passes validation. */
+@Tag("full")
 class ValidConfigurationsStartTest {
-  private static final long SEED = Long.getLong("reviewed.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
 
   private static final List<String> ODD =
       List.of(
@@ -130,7 +133,7 @@ class ValidConfigurationsStartTest {
       ConfigValidationResult review = ConfigValidations.of(config);
       if (ValidationFinding.errors(review.findings()).isEmpty()) {
         admitted++;
-        starts(review, "-Dreviewed.seed=%d, configuration %d".formatted(SEED, i));
+        starts(review, "-Dproperty.seed=%d, configuration %d".formatted(SEED, i));
       }
     }
     assertThat(admitted).isGreaterThan(300);

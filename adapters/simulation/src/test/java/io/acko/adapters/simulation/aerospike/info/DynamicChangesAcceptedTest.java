@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.conf.KeyValues;
 import io.acko.adapters.simulation.aerospike.conf.RuntimeSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.TestMesh;
+import io.acko.domain.PropertySeed;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
@@ -23,11 +24,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that applying a dynamic change gives the same configuration as restarting with it. */
+@Tag("full")
 class DynamicChangesAcceptedTest {
-  private static final long SEED = Long.getLong("live.seed", System.nanoTime());
+  private static final long SEED = PropertySeed.VALUE;
 
   /** Parameters whose valid values depend on the cluster size or the open-file limit. */
   private static final Set<String> ENVIRONMENT_DEPENDENT =
@@ -54,7 +57,7 @@ class DynamicChangesAcceptedTest {
               && ValidationFinding.errors(after.findings()).isEmpty();
       if (isGood && change.impact() == ChangeImpact.DYNAMIC) {
         live++;
-        taken(before, after, change, "-Dlive.seed=%d, change %d".formatted(SEED, i));
+        taken(before, after, change, "-Dproperty.seed=%d, change %d".formatted(SEED, i));
       }
     }
     assertThat(live).isGreaterThan(100);

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.aerospike.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the model loses records in the same cases as a real cluster. */
@@ -40,6 +41,7 @@ class DataLossTest {
   }
 
   @Test
+  @Tag("full")
   void waitingForMigrationsBetweenLossesKeepsRecords() {
     lab.start("A1", "A2", "A3").reconcileRun(3_000).fill("A2", 2_000);
     lab.stop("A1").reconcileRun(3_000).settle();

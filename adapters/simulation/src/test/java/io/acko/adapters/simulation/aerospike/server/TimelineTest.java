@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LongSummaryStatistics;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,7 @@ class TimelineTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("full")
   void detectionAndMigrationTakeTwoSecondsEach(long seed) {
     Watch watch = new Watch(seed, "A1", "A2", "A3");
     String key = watch.of("A2").key();
@@ -98,6 +100,7 @@ class TimelineTest {
    */
   @ParameterizedTest
   @CsvSource({"A1,1900,2250,1750,2450", "A3,2050,2750,1850,2950"})
+  @Tag("full")
   void theOldViewLastsForTheWholeMeasuredRange(
       String lost, long shortest, long longest, long never, long ever) {
     LongSummaryStatistics lasted =

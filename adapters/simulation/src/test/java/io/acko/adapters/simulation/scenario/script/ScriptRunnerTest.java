@@ -22,6 +22,7 @@ class ScriptRunnerTest {
   private static final Trigger ROLLING = new Trigger.Rolling();
 
   @Test
+  @Tag("full")
   void keepsAddingWriteOnceRecords() {
     RunRecording seen =
         runScenario(
@@ -35,6 +36,7 @@ class ScriptRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void drainDuringRollingRestartLosesNothing() {
     RunRecording seen =
         runScenario(
@@ -68,6 +70,7 @@ class ScriptRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void isDeterministic() {
     Script script =
         script(
@@ -82,6 +85,7 @@ class ScriptRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void recoversFromEveryFaultType() {
     RunRecording seen =
         runScenario(
@@ -106,6 +110,7 @@ class ScriptRunnerTest {
 
   @Test
   @Tag("B194")
+  @Tag("full")
   void singleNodeInMemoryRestartsOnlyWithAcceptedDataLoss() {
     Script single = script(new SpecBuilder().size(1), 2);
     JsonObject changed = new SpecBuilder().size(1).protoFdMax(16_000).build();
@@ -136,6 +141,7 @@ class ScriptRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void reportsWhyClusterIsNotStable() {
     RunRecording seen =
         runScenario(

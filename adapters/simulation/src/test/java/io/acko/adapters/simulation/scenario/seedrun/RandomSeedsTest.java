@@ -9,12 +9,13 @@ import io.acko.adapters.simulation.scenario.shrink.Shrinker;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the first seeds of the {@link ProfileMix}. {@link BulkSeedsTest} runs thousands. */
 class RandomSeedsTest {
-  /** Three periods of the mix, so that every profile runs at least three times. */
-  private static final int SEEDS = 60;
+  /** Every profile runs at least once in this many consecutive seeds. */
+  private static final int MIX_PERIOD = 20;
 
   /** Coprime with the mix's period of 20, so that a long run replays every profile. */
   private static final int REPLAY_PERIOD = 49;
@@ -22,8 +23,14 @@ class RandomSeedsTest {
   private static final int PROGRESS_REPORTS = 20;
 
   @Test
-  void allSeedsPass() {
-    assertSeedsPass(1, SEEDS);
+  void firstSeedsPass() {
+    assertSeedsPass(1, MIX_PERIOD);
+  }
+
+  @Test
+  @Tag("full")
+  void furtherSeedsPass() {
+    assertSeedsPass(1 + MIX_PERIOD, 2 * MIX_PERIOD);
   }
 
   /** Runs a range of seeds on all cores, and replays some from their recorded choices. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeedRunnerTest {
@@ -51,6 +52,7 @@ class SeedRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void runsEverySeedOnceAndReportsProgress() {
     List<Long> reported = new ArrayList<>();
     SeedRunSummary summary =
@@ -64,6 +66,7 @@ class SeedRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void theFailedSeedsAreNamedInOrder() {
     SeedRunSummary summary =
         new SeedRunner(SeedRunnerTest::scenario, SeedRunner.Progress.NONE).run(1, 4);
@@ -73,6 +76,7 @@ class SeedRunnerTest {
   }
 
   @Test
+  @Tag("full")
   void reportHasReplayCommandAndShrunkRun() {
     SimulationResult failed =
         new SeedRunner(SeedRunnerTest::scenario, SeedRunner.Progress.NONE)
