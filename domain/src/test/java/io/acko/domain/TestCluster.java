@@ -276,6 +276,7 @@ public final class TestCluster {
                   Optional.of("10.0.0." + (1 + Math.floorMod(name.hashCode(), 250))),
                   Optional.of("192.168.0.1"),
                   3000,
+                  Optional.empty(),
                   withAddresses.isPresent(),
                   withAddresses.flatMap(Pod::nonEmpty)))
           .containers(

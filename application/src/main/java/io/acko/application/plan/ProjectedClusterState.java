@@ -88,7 +88,7 @@ public final class ProjectedClusterState {
             /* terminating= */ false,
             /* forceDeleted= */ false,
             new ObservedPod.Revision(none, "", "", "", "", "", "", List.of()),
-            new ObservedPod.Network(none, none, none, 0, false, none),
+            new ObservedPod.Network(none, none, none, 0, Optional.empty(), false, none),
             new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new ObservedPod.Readiness(/* ready= */ true, Optional.empty(), false, false, false),
             Optional.empty(),

@@ -283,7 +283,7 @@ class NetworkEndToEndTest {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
       reach(rig, yaml(2, "networkPolicyConfig: {enabled: true}"));
       NetworkPolicy policy = Objects.requireNonNull(policy(rig));
-      assertThat(policy.getSpec().getIngress()).hasSize(2);
+      assertThat(policy.getSpec().getIngress()).hasSize(3);
       assertThat(rig.condition(NAME, "Degraded")).isEmpty();
       isRestoredWhenEdited(rig, policy);
       IdleAssertions.assertNoWrites(rig);

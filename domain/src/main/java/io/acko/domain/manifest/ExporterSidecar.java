@@ -36,15 +36,11 @@ final class ExporterSidecar {
    */
   static JsonObject of(ClusterSpec spec, int servicePort, DefaultSecurityContext security) {
     MonitoringSettings monitoring = spec.monitoring();
-    JsonObject request =
-        JsonObject.build()
-            .put("path", "/metrics")
-            .put("port", monitoring.port())
-            .put("scheme", "HTTP")
-            .build();
+    // Not /metrics, which waits for the server: under load, all exporters would restart at once.
+    JsonObject socket = JsonObject.build().put("port", monitoring.port()).build();
     JsonObject probe =
         ManifestFragments.probe(30, 5, 3)
-            .put("httpGet", request)
+            .put("tcpSocket", socket)
             .put("initialDelaySeconds", 30)
             .put("successThreshold", 1)
             .build();

@@ -59,6 +59,16 @@ final class InitContainerScript {
         hash=${digest:0:16}
       fi
 
+      # The image's tag may not tell the version, and a server of 8.0 rejects the admin section.
+      if [[ -n ${ADMIN_PORT:-} && $text != *$'\\n\\tadmin {'* ]] &&
+        version=$(/usr/bin/asd --version) && [[ $version != *'build 8.0.'* ]]; then
+        section=$'network {\\n'
+        printf -v admin '\\tadmin {\\n\\t\\taddress MY_POD_IP\\n\\t\\tport %s\\n\\t}\\n' "$ADMIN_PORT"
+        text=$'\\n'$text
+        text=${text/$'\\n'"$section"/$'\\n'"$section$admin"}
+        text=${text:1}
+      fi
+
       # fill NAME VALUE: replaces NAME where it is a whole word.
       edge='[^[:alnum:]_]'
       fill() {
@@ -125,6 +135,7 @@ final class InitContainerScript {
           .replace("POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES)
           .replace("NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES)
           .replace("TIMEOUT_SECONDS", String.valueOf(StartupFiles.OPERATOR_TIMEOUT.toSeconds()))
+          .replace("ADMIN_PORT", AdminPort.VARIABLE)
           .replace("MEMBERS_KEY", StartupFiles.MEMBERS)
           .replace("HASH_KEY", ConfigHash.KEY)
           .replace("NODE_ID_FORMAT", AerospikeNodeId.FORMAT);

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds the NetworkPolicy or CiliumNetworkPolicy of a cluster. Only the cluster's own pods may
- * reach the fabric and heartbeat ports, and only the allowed clients the service port. The metrics
- * port is open to all.
+ * reach the fabric and heartbeat ports, and only the allowed clients the service port. Only the
+ * operator may reach the admin port. The metrics port is open to all.
  */
 public final class NetworkPolicyManifest {
   /** Lets the CLI plan the same policy as the operator. */
@@ -52,21 +52,27 @@ public final class NetworkPolicyManifest {
             || observed.resource().defaults().restrictsClients();
     Rule internal = new Rule(new TreeSet<>(), List.of(JsonObject.of("podSelector", pods)));
     Rule clients = new Rule(new TreeSet<>(), clients(spec.networking(), pods, operator));
+    Rule admin = new Rule(new TreeSet<>(), List.of(namespacePeer(operator)));
     Rule open = new Rule(new TreeSet<>(), List.of());
     Set<Integer> servicePorts = (restricted ? clients : open).ports();
     for (Rack rack : RemovedRacks.withDesired(observed)) {
       ServerConfig config = ServerConfig.of(spec, rack);
       internal.ports().addAll(List.of(config.fabricPort(), config.heartbeatPort()));
       servicePorts.add(config.servicePort());
+      AdminPort.of(spec, config, observed.resource().defaults()).ifPresent(admin.ports()::add);
     }
     // The operator must still reach pods that run with an earlier configuration.
     observed.pods().forEach(pod -> servicePorts.add(pod.network().servicePort()));
+    observed.pods().forEach(pod -> pod.network().adminPort().ifPresent(admin.ports()::add));
     if (spec.monitoring().isEnabled()) {
       open.ports().add(spec.monitoring().port());
     }
-    Stream<Rule> rules = Stream.of(internal, clients, open).filter(one -> !one.ports().isEmpty());
+    Stream<Rule> rules =
+        Stream.of(internal, admin, clients, open).filter(one -> !one.ports().isEmpty());
     JsonObject annotations =
-        restricted ? JsonObject.of(OPERATOR_NAMESPACE, operator) : JsonObject.EMPTY;
+        restricted || !admin.ports().isEmpty()
+            ? JsonObject.of(OPERATOR_NAMESPACE, operator)
+            : JsonObject.EMPTY;
     return ManifestFragments.owned(
         observed.resource(),
         ref,
@@ -96,12 +102,15 @@ public final class NetworkPolicyManifest {
     peers.add(
         JsonObject.of(
             "podSelector", labelled(ObjectNames.NAME_LABEL, ObjectNames.JOB_APPLICATION)));
-    peers.add(
-        JsonObject.of("namespaceSelector", labelled("kubernetes.io/metadata.name", operator)));
+    peers.add(namespacePeer(operator));
     network
         .externalClients()
         .forEach(range -> peers.add(JsonObject.of("ipBlock", JsonObject.of("cidr", range))));
     return peers;
+  }
+
+  private static JsonObject namespacePeer(String name) {
+    return JsonObject.of("namespaceSelector", labelled("kubernetes.io/metadata.name", name));
   }
 
   private static JsonObject labelled(String key, String value) {

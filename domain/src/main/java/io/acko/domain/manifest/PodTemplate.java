@@ -25,7 +25,6 @@ import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHash;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -211,6 +210,7 @@ public record PodTemplate(
                 envFromField("POD_IPS", "status.podIPs"),
                 envFromField("NODE_IPS", "status.hostIPs"),
                 envFromField("NODE_NAME", "spec.nodeName")));
+    adminPort().map(PodTemplate::adminPortVariable).ifPresent(variables::add);
     List<String> paired = PairedNodeIds.of(spec, rack);
     if (!paired.isEmpty()) {
       variables.add(env(PairedNodeIds.VARIABLE, String.join(" ", paired)));
@@ -230,17 +230,24 @@ public record PodTemplate(
       VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     int port = config.servicePort();
     PodSettings.Probes probes = spec.pod().probes();
-    List<JsonObject> ports =
-        Arrays.stream(ServerPort.values())
-            .map(one -> containerPort(one.text(), config.number(one)))
-            .toList();
+    List<JsonObject> ports = new ArrayList<>();
+    for (ServerPort one : ServerPort.values()) {
+      ports.add(containerPort(one.text(), config.number(one)));
+    }
+    List<JsonObject> variables =
+        new ArrayList<>(List.of(POD_NAME, env(ServerProbes.VARIABLE, ServerProbes.SCRIPT)));
+    Optional<Integer> admin = adminPort();
+    if (admin.isPresent()) {
+      ports.add(containerPort(ObjectNames.ADMIN_PORT, admin.get()));
+      variables.add(adminPortVariable(admin.get()));
+    }
     return withServerImage(
             ObjectNames.SERVER_CONTAINER, ServerStartScript.COMMAND.toArray(String[]::new))
         .put("ports", JsonArray.of(ports))
         .put("startupProbe", ServerProbes.startup(names, port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
-        .put("env", JsonArray.of(POD_NAME, env(ServerProbes.VARIABLE, ServerProbes.SCRIPT)))
+        .put("env", JsonArray.of(variables))
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
         .build();
@@ -263,5 +270,13 @@ public record PodTemplate(
         .putUnlessEmpty(
             "securityContext",
             security.ofContainer(spec.pod(), spec.pod().serverSecurityContext()));
+  }
+
+  private Optional<Integer> adminPort() {
+    return AdminPort.of(spec, ServerConfig.of(spec, rack), names.defaults());
+  }
+
+  private static JsonObject adminPortVariable(int port) {
+    return env(AdminPort.VARIABLE, String.valueOf(port));
   }
 }

@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * The probes of the server container (ADR 0061).
+ * The probes of the server container (ADR 0061, 0095).
  *
- * <p>They send info requests from bash, because one call of {@code asinfo} costs 0.8 CPU seconds
- * and needs a writable home directory. The scripts are part of the pod template, so a running pod
- * keeps its probes when the operator is upgraded.
+ * <p>They send requests from bash, because one call of {@code asinfo} costs 0.8 CPU seconds and
+ * needs a writable home directory. The scripts are part of the pod template, so a running pod keeps
+ * its probes when the operator is upgraded.
  */
 public final class ServerProbes {
   /** The file that records the first success of the readiness probe. Each start removes it. */
@@ -22,22 +22,55 @@ public final class ServerProbes {
 
   private static final String SEEDS_FILE = "/configmap/aerospike.conf";
 
-  /** Defines {@code info}, which sends a request and stores the response in {@code value}. */
+  /**
+   * Defines {@code info}, which sends a request and stores the response in {@code value}. It exits
+   * with 1 after a timeout, and with 2 if the server closes the connection.
+   */
   private static final String INFO =
       """
       export LC_ALL=C
       port=$1
       info() {
-        local length line
+        local length line status
         printf -v length '\\\\x%02x' $((${#1} + 1))
         printf "\\2\\1\\0\\0\\0\\0\\0$length%s\\n" "$1" >&3
-        while IFS= read -r -t READ_TIMEOUT line <&3; do
+        while true; do
+          IFS= read -r -t READ_TIMEOUT line <&3 || { status=$?; break; }
           [[ $line == *"$1"$'\\t'* ]] && value=${line##*$'\\t'} && return
         done
         echo "no response to $1"
-        exit 1
+        exit $((status > 128 ? 1 : 2))
       }
       exec 3<>"/dev/tcp/127.0.0.1/$port" || exit 1
+      """;
+
+  /**
+   * A server is hung if a request waits while none of its threads runs, waits for a CPU (state R)
+   * or waits for a disk (D). Overload reaches all pods at once, and a restart does not cure it.
+   *
+   * <p>The request is an empty security message, which a service thread answers itself. An info
+   * request could wait in the info queue while clients are served. Closing the connection, as the
+   * server does at {@code proto-fd-max}, is an answer too. A probe that cannot start a process or
+   * open a socket knows nothing, and passes.
+   */
+  private static final String LIVENESS =
+      """
+      if [[ $0 == liveness ]]; then
+        trap 'exit 0' EXIT
+        timeout $((($2 + 1) / 2)) bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" || exit
+          printf "\\2\\2\\0\\0\\0\\0\\0\\20%016d" 0 >&3
+          read -r -n 1 <&3' "$1"
+        (($? == 124)) || exit
+        for _ in 1 2 3; do
+          for process in /proc/[0-9]*; do
+            read -r name < "$process/comm" && [[ $name == asd ]] || continue
+            grep -q ') [RD] ' "$process"/task/*/stat && exit
+          done
+        done 2>/dev/null
+        trap - EXIT
+        echo "the server does not respond, and waits for neither a CPU nor a disk"
+        exit 1
+      fi
       """;
 
   /**
@@ -59,21 +92,30 @@ public final class ServerProbes {
       """
       joined=$3 conf=$4 self=$POD_NAME$5
       fail() { echo "$1"; exit 1; }
-      # A server that has responded before and hangs now is left to the liveness probe.
-      [[ $0 == startup && -e $joined.responded ]] && trap 'exit 0' EXIT
-      info partition-generation
-      trap - EXIT
-      [[ $0 == liveness ]] && exit 0
-      generation=$value
+      gate=/readiness-gate/state
+      gate_closed() { [[ -e $gate && $(<$gate) == closed ]]; }
+      trap '' PIPE
+      # The port opens after the data is loaded. A server that hangs then is left to the liveness probe.
+      [[ $0 == startup ]] && trap 'exit 0' EXIT
+      generation=$(info partition-generation 2>/dev/null; echo "$value")
+      case $? in
+        0) ;;
+        2) # At its connection limit, the server still serves the clients that it has.
+          [[ -e $joined ]] && ! gate_closed && exit 0
+          [[ $ADMIN_PORT ]] && exec 3<>"/dev/tcp/127.0.0.1/$ADMIN_PORT" ||
+            fail "the server closes new connections, probably at proto-fd-max"
+          info partition-generation
+          generation=$value ;;
+        *) fail "$generation" ;;
+      esac
       if [[ $0 == startup ]]; then
-        true > "$joined.responded"
         info statistics
         [[ ";$value" =~ \\;uptime=([0-9]+) ]] && ((BASH_REMATCH[1] < $6)) || exit 0
       fi
+      trap - EXIT
       [[ $generation == [0-9]* ]] || fail "the node has no partition map yet"
       [[ $0 == preflight ]] && exit 0
-      gate=/readiness-gate/state
-      [[ -e $gate && $(<$gate) == closed ]] && fail "the node is outside the majority cluster"
+      gate_closed && fail "the node is outside the majority cluster"
       [[ -e $joined ]] && exit 0
       info statistics
       [[ ";$value" =~ \\;cluster_size=([0-9]+) ]] || fail "the cluster size is unknown"
@@ -109,11 +151,17 @@ public final class ServerProbes {
 
   /** The script of all probes. Its {@code $0} names the probe. */
   public static final String SCRIPT =
-      INFO.replace("READ_TIMEOUT", "\"$read_timeout\"")
+      LIVENESS
+          + INFO.replace("READ_TIMEOUT", "\"$read_timeout\"")
               .replace("port=$1", "port=$1 read_timeout=$2")
-          + CHECKS;
+          + CHECKS.replace("ADMIN_PORT", AdminPort.VARIABLE);
 
   private static final int TIMEOUT_SECONDS = 5;
+
+  /**
+   * The kubelet counts a timeout as a failure, so half of this is left for a script short of CPU.
+   */
+  private static final int LIVENESS_TIMEOUT_SECONDS = 40;
 
   /** How long the startup probe waits for a server that responds to become ready. */
   private static final Duration MAX_JOIN_WAIT = Duration.ofMinutes(5);
@@ -121,12 +169,12 @@ public final class ServerProbes {
   private ServerProbes() {}
 
   /**
-   * Allows an hour, because rebuilding the index at a cold start can take that long. It is the only
-   * frequent probe, so it also waits a while for readiness, but never long enough to end a server
-   * for that.
+   * Sets no time limit, because a cold start can take hours and a restart only repeats it. It is
+   * the only frequent probe, so it also waits a while for readiness, but never long enough to end a
+   * server for that.
    */
   public static JsonObject startup(ObjectNames names, int port, Probes tuning) {
-    JsonObject timing = timing(2, 1_800, tuning.startup());
+    JsonObject timing = timing(2, Integer.MAX_VALUE, tuning.startup());
     long allowed =
         timing.integer("periodSeconds").orElse(0)
             * (timing.integer("failureThreshold").orElse(1) - 1L);
@@ -140,9 +188,12 @@ public final class ServerProbes {
         String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2)));
   }
 
-  /** Fails if the server has not responded for more than two minutes. */
+  /** Fails if the server has been hung for more than two minutes. */
   public static JsonObject liveness(int port, Probes tuning) {
-    return run("liveness", port, timing(60, 3, tuning.liveness()));
+    return run(
+        "liveness",
+        port,
+        probe(60, LIVENESS_TIMEOUT_SECONDS, 3).build().overlaidBy(tuning.liveness()));
   }
 
   /**

@@ -17,7 +17,7 @@ final class ServerStartScript {
       # The server dumps no core as PID 1, and must not as a child either.
       ulimit -Sc 0
       # The readiness probe waits for the first migration of each server process.
-      rm -f JOINED_FILE JOINED_FILE.responded
+      rm -f JOINED_FILE
       # Outlives a restart of the container, but not the pod.
       started=/etc/aerospike/started
 

@@ -1,4 +1,19 @@
 package io.acko.domain.observation;
 
-/** The address for info commands to a pod's Aerospike node. */
-public record AerospikeEndpoint(String pod, String host, int port) {}
+import java.util.Optional;
+
+/**
+ * The address for info commands to a pod's Aerospike node.
+ *
+ * @param adminPort used if the server closes new connections to its service port
+ */
+public record AerospikeEndpoint(String pod, String host, int port, Optional<Integer> adminPort) {
+  /** Why a node is unknown if it accepts a connection and closes it, as at {@code proto-fd-max}. */
+  public static final String CONNECTION_CLOSED =
+      "the server closed the connection without a response";
+
+  /** Creates an endpoint without an admin port. */
+  public AerospikeEndpoint(String pod, String host, int port) {
+    this(pod, host, port, Optional.empty());
+  }
+}

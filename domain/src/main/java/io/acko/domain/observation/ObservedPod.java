@@ -70,6 +70,7 @@ public record ObservedPod(
    *
    * @param nodeName the Kubernetes node; absent until the pod is scheduled
    * @param servicePort the server container's port named {@code service}
+   * @param adminPort its port named {@link ObjectNames#ADMIN_PORT}
    * @param needsAdvertisedAddresses whether the server needs access addresses from the operator
    * @param advertisedAddresses those that the init container used, or else those in the annotation
    */
@@ -78,6 +79,7 @@ public record ObservedPod(
       Optional<String> podIp,
       Optional<String> hostIp,
       int servicePort,
+      Optional<Integer> adminPort,
       boolean needsAdvertisedAddresses,
       Optional<String> advertisedAddresses) {}
 
@@ -259,6 +261,8 @@ public record ObservedPod(
 
   /** Returns the server's endpoint, whatever the kubelet last reported about it. */
   Optional<AerospikeEndpoint> endpoint() {
-    return network.podIp().map(ip -> new AerospikeEndpoint(name, ip, network.servicePort()));
+    return network
+        .podIp()
+        .map(ip -> new AerospikeEndpoint(name, ip, network.servicePort(), network.adminPort()));
   }
 }

@@ -11,7 +11,7 @@ public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = "acko.io/defaults-version";
 
-  private static final int LATEST = 3;
+  private static final int LATEST = 4;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -34,5 +34,15 @@ public record ClusterDefaults(String clusterName, int version) {
   /** Returns whether the network policy admits only clients of the same Kubernetes namespace. */
   public boolean restrictsClients() {
     return version >= 3;
+  }
+
+  /** Returns whether {@code nsup-period} has a default, so that records can have a TTL. */
+  public boolean expiresRecords() {
+    return version >= 4;
+  }
+
+  /** Returns whether the servers get an admin port if the spec configures none. */
+  public boolean opensAdminPort() {
+    return version >= 4;
   }
 }

@@ -107,6 +107,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String GATE_OPEN = "open";
   public static final String GATE_CLOSED = "closed";
   public static final String SERVER_CONTAINER = "aerospike-server";
+
+  /** The name of the server container's admin port. A sidecar may have one named "admin". */
+  public static final String ADMIN_PORT = "aerospike-admin";
+
   public static final String INIT_CONTAINER = "aerospike-init";
 
   /** The init container that initializes or wipes volumes. */

@@ -254,11 +254,16 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "the kubelet killed a container, because its liveness probe had failed",
       "wait for the pod to rejoin; if this repeats, raise its CPU request and read kubectl logs --previous"),
+  SERVER_CLOSES_CONNECTIONS(
+      "ServerClosesConnections",
+      Category.POD,
+      "a server closes new connections, as it does at proto-fd-max, and the operator reaches no admin port",
+      "restart or scale down the application that holds the connections, not the servers; then raise service.proto-fd-max, and from server 8.1 set network.admin.port"),
   SERVER_NOT_RESPONDING(
       "ServerNotResponding",
       Category.POD,
       "a server that had joined still runs, but responds neither to the operator nor to the probe inside its pod",
-      "raise the CPU request if its Kubernetes node is busy; otherwise wait, because the liveness probe restarts a hung server within minutes"),
+      "check its CPU request, its disk and its load; the liveness probe restarts a hung server within minutes, but not a busy one"),
   NODE_RESTARTED(
       "NodeRestarted",
       Category.POD,

@@ -94,7 +94,13 @@ class EveryRuleTest {
               RuleCatalog.ALL.stream()
                   .map(ValidationRule::id)
                   // Admission does not know the age of a cluster: see RecordedDefaultsTest.
-                  .filter(id -> !id.equals("pod-defaults-missing"))
+                  .filter(
+                      id ->
+                          !List.of(
+                                  "pod-defaults-missing",
+                                  "nsup-period-missing",
+                                  "admin-port-missing")
+                              .contains(id))
                   .sorted()
                   .toList());
     }

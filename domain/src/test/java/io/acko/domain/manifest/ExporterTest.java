@@ -44,7 +44,7 @@ class ExporterTest {
     assertThat(variable(exporter, "AGENT_BIND_PORT")).isEqualTo("9200");
     assertThat(exporter.list("ports").maps().getFirst().at("containerPort"))
         .contains(JsonValue.of(9200));
-    assertThat(exporter.at("livenessProbe", "httpGet", "port")).contains(JsonValue.of(9200));
+    assertThat(exporter.at("livenessProbe", "tcpSocket", "port")).contains(JsonValue.of(9200));
   }
 
   /** A failing exporter must not remove the server from its Service. */

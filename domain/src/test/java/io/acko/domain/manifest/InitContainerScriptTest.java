@@ -43,6 +43,7 @@ class InitContainerScriptTest {
             .replace("/proc/sys/kernel/random/", directory + "/")
             .replace("operator_timeout=20", "operator_timeout=0")
             .replace("sleep 2", Files.exists(directory.resolve("boot_id")) ? "exit 0" : sleep)
+            .replace("/usr/bin/asd --version", "echo Aerospike Community Edition build $BUILD")
             .replace("/advertised/", directory + "/")
             .replace("/etc/aerospike/", directory + "/out-"));
     Files.writeString(directory.resolve("in-aerospike.conf"), text);
@@ -194,5 +195,19 @@ class InitContainerScriptTest {
       Files.writeString(members, closed + "127.0.0.1/" + heartbeat.getLocalPort() + "\n");
       assertThat(filledIn("reached", pod)).isEqualTo("reached\n");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.0.0.9,false", "8.1.2.0,true"})
+  void addsAdminPortOnceIfTheServerKnowsIt(String build, boolean added)
+      throws IOException, InterruptedException {
+    Map<String, String> pod =
+        Map.of(AdminPort.VARIABLE, "3008", "POD_IP", "10.0.0.7", "BUILD", build);
+    String plain = "namespace network {\n}\nnetwork {\n}\n";
+    String withAdmin =
+        "namespace network {\n}\nnetwork {\n\tadmin {\n\t\taddress 10.0.0.7\n\t\tport 3008\n\t}\n}\n";
+
+    assertThat(filledIn(plain, pod)).isEqualTo(added ? withAdmin : plain);
+    assertThat(filledIn(withAdmin, pod)).isEqualTo(withAdmin);
   }
 }

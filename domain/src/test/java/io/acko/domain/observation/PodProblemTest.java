@@ -77,7 +77,9 @@ class PodProblemTest {
     ObservedPod pod =
         TestPod.named("p")
             .ready(false)
-            .network(new ObservedPod.Network(Optional.of("node"), none, none, 3000, false, none))
+            .network(
+                new ObservedPod.Network(
+                    Optional.of("node"), none, none, 3000, Optional.empty(), false, none))
             .containers(
                 new ObservedPod.Containers(
                     ServerContainerState.ABSENT, Optional.empty(), none, none))

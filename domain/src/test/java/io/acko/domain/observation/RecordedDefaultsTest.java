@@ -52,7 +52,11 @@ class RecordedDefaultsTest {
 
     assertThat(ValidatedSpec.of(older).warnings())
         .extracting(ValidationFinding::rule)
-        .containsOnlyOnce("conflict-resolution-by-generation", "pod-defaults-missing");
+        .containsOnlyOnce(
+            "conflict-resolution-by-generation",
+            "pod-defaults-missing",
+            "nsup-period-missing",
+            "admin-port-missing");
     assertThat(RecordedDefaults.annotations(older)).isEqualTo(JsonObject.EMPTY);
   }
 

@@ -55,10 +55,10 @@ class KnownNetworkBugsTest {
         pod(Clusters.spec(3)).list("containers").maps().getFirst().list("ports").maps();
     assertThat(ports)
         .extracting(port -> port.text("name").orElse(""))
-        .containsExactly("service", "fabric", "heartbeat");
+        .containsExactly("service", "fabric", "heartbeat", "aerospike-admin");
     assertThat(bodies(Clusters.spec(3), ObjectKind.SERVICE))
         .isNotEmpty()
-        .allSatisfy(service -> assertThat(JsonPrinter.print(service)).doesNotContain("3003"));
+        .allSatisfy(service -> assertThat(JsonPrinter.print(service)).doesNotContain("3003", "3008"));
   }
 
   /** Two pods on one Kubernetes node would need the same host ports. */

@@ -1,6 +1,7 @@
 package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.config.ConflictResolution;
+import io.acko.domain.aerospike.config.NamespaceDefaults;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,12 @@ final class DurabilityRules {
               ConflictResolution.REMEDY,
               DurabilityRules::byGeneration),
           ValidationRule.warning(
+              "nsup-period-missing",
+              NAMESPACES,
+              "namespace {} has no nsup-period, so the server refuses every write with a TTL",
+              "set nsup-period: 120 in the namespace, as new clusters have, or 0 if no record may expire",
+              DurabilityRules::refusingTtl),
+          ValidationRule.warning(
               "cache-namespace-unknown",
               "spec.lifecycle.cacheNamespaces[*]",
               "'{}' is not a namespace of this cluster",
@@ -34,7 +41,14 @@ final class DurabilityRules {
   private DurabilityRules() {}
 
   private static Stream<RuleMatch> byGeneration(ValidationInput input) {
-    List<String> names = ConflictResolution.byGeneration(input.cluster(), input.names().defaults());
+    return naming(ConflictResolution.byGeneration(input.cluster(), input.names().defaults()));
+  }
+
+  private static Stream<RuleMatch> refusingTtl(ValidationInput input) {
+    return naming(NamespaceDefaults.refusingTtl(input.cluster(), input.names().defaults()));
+  }
+
+  private static Stream<RuleMatch> naming(List<String> names) {
     return names.isEmpty()
         ? Stream.empty()
         : Stream.of(RuleMatch.missing(NAMESPACES, String.join(", ", names)));

@@ -4,6 +4,7 @@ import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressSource.Origin;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 
 /** Validates access addresses, ports, Services and network policies. */
 final class NetworkRules {
+  private static final String ADMIN_PORT = "spec.aerospikeConfig.network.admin.port";
   private static final String ACCESS = "spec.aerospikeNetworkPolicy.";
   private static final String LOAD_BALANCER = "spec.seedsFinderServices.loadBalancer.";
   private static final BigDecimal MIN_BANDWIDTH = new BigDecimal("1e3");
@@ -66,6 +68,12 @@ final class NetworkRules {
               "use 3000, or configure this port in the clients and in "
                   + "seedsFinderServices.loadBalancer.targetPort",
               RackStorageLayout.each(NetworkRules::unusualPort)),
+          ValidationRule.warning(
+              "admin-port-missing",
+              ADMIN_PORT,
+              "is not set, so the operator cannot read or configure a server that has reached proto-fd-max",
+              "set it to a free port, such as 3008, which restarts the pods",
+              NetworkRules::missingAdminPort),
           ValidationRule.error(
               "load-balancer-range-malformed",
               LOAD_BALANCER + "loadBalancerSourceRanges[*]",
@@ -133,5 +141,14 @@ final class NetworkRules {
         RuleMatch.missing(
             "spec.networkPolicyConfig.allowedClients",
             external ? "has no ipBlock, so external access admits every address" : effect));
+  }
+
+  private static Stream<RuleMatch> missingAdminPort(ValidationInput input) {
+    boolean missing =
+        !input.names().defaults().opensAdminPort()
+            && ServerConfig.supportsAdminPort(input.cluster())
+            && ServerConfig.ofRacks(input.cluster())
+                .anyMatch(config -> config.adminPort().isEmpty());
+    return missing ? Stream.of(RuleMatch.missing(ADMIN_PORT)) : Stream.empty();
   }
 }

@@ -1,8 +1,5 @@
 package io.acko.domain.aerospike.config;
 
-import io.acko.domain.json.JsonArray;
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
@@ -25,36 +22,17 @@ public final class ConflictResolution {
   public static final String REMEDY =
       "set conflict-resolution-policy: last-update-time in the namespace, and keep the clocks of the Kubernetes nodes synchronized";
 
-  private static final String BY_TIME = "last-update-time";
+  static final String BY_TIME = "last-update-time";
 
   private ConflictResolution() {}
 
   /** Returns the namespaces that resolve conflicts by generation in any rack. */
   public static List<String> byGeneration(ClusterSpec spec, ClusterDefaults defaults) {
-    return ServerConfig.ofRacks(spec)
-        .flatMap(config -> config.document().stream())
-        .flatMap(config -> withDefault(config, defaults).objects("namespaces"))
+    return NamespaceDefaults.namespaces(spec, defaults)
         .filter(
             namespace -> namespace.nonEmptyText(SETTING).orElse("generation").equals("generation"))
         .map(namespace -> namespace.text("name").orElse(""))
         .distinct()
         .toList();
-  }
-
-  /** Adds the cluster's default to the namespaces that set no policy. */
-  static JsonObject withDefault(JsonObject config, ClusterDefaults defaults) {
-    List<JsonValue> namespaces = config.list("namespaces").items();
-    return defaults.resolvesConflictsByTime() && !namespaces.isEmpty()
-        ? config.with(
-            "namespaces",
-            JsonArray.of(namespaces.stream().map(ConflictResolution::byTimeUnlessSet).toList()))
-        : config;
-  }
-
-  private static JsonValue byTimeUnlessSet(JsonValue value) {
-    return value instanceof JsonObject namespace
-            && namespace.get(SETTING).stream().allMatch(JsonValue::isEmpty)
-        ? namespace.with(SETTING, JsonValue.of(BY_TIME))
-        : value;
   }
 }

@@ -81,6 +81,16 @@ public record ServerConfig(Optional<JsonObject> document) {
         .toList();
   }
 
+  /** Returns whether the server can have an admin port, as far as the image's tag tells. */
+  public static boolean supportsAdminPort(ClusterSpec spec) {
+    return ServerVersion.ofImage(spec.image()).compareTo(new ServerVersion(8, 1, 0)) >= 0;
+  }
+
+  /** Returns the admin port, if the spec configures one. */
+  public Optional<Integer> adminPort() {
+    return networkNumber("admin", "port", Short.SIZE);
+  }
+
   /** Returns the client port. */
   public int servicePort() {
     return number(ServerPort.SERVICE);
@@ -202,7 +212,7 @@ public record ServerConfig(Optional<JsonObject> document) {
   private ConfFile conf(ObjectNames names, ClusterSpec spec, UnaryOperator<JsonObject> added) {
     ParameterTable table = table(spec);
     EffectiveConfig config = effective(names, table);
-    JsonObject defaulted = ConflictResolution.withDefault(config.document(), names.defaults());
+    JsonObject defaulted = NamespaceDefaults.addTo(config.document(), names.defaults());
     return ConfigValidationResult.conf(
         new EffectiveConfig(added.apply(defaulted), config.findings()), table);
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObjectLookup;
@@ -109,6 +110,7 @@ public final class PendingPods {
               () ->
                   unreadNode(pod)
                       .map(text -> problem(Reason.KUBERNETES_NODE_DOWN, pod.name(), text)))
+          .or(() -> closesConnections(pod))
           .or(() -> hung(pod))
           .or(() -> failure(pod, now))
           .or(() -> pending(pod, now))
@@ -136,26 +138,46 @@ public final class PendingPods {
    * The probe runs inside the pod, so its failure rules out the network, unless the gate is closed.
    */
   private Optional<Problem> hung(ObservedPod pod) {
-    boolean hasServed =
-        observed
-            .storedState()
-            .disruption()
-            .lastStable()
-            .map(stable -> stable.storage().containers().get(pod.name()))
-            .filter(run -> pod.containers().containerRunId().equals(Optional.of(run)))
-            .isPresent();
+
     boolean failsProbe =
         pod.server() == ServerContainerState.RUNNING
             && !pod.terminating()
             && (!pod.readiness().hasGate() || pod.readiness().gateOpen());
-    return hasServed && failsProbe && observed.node(pod.name()).known().isEmpty()
+    return hasServed(pod) && failsProbe && observed.node(pod.name()).known().isEmpty()
         ? Optional.of(
             problem(
                 Reason.SERVER_NOT_RESPONDING,
                 pod.name(),
-                "the server hangs or gets no CPU: it runs on %s, but fails its own probe"
+                "the server hangs, or waits for a CPU or a disk: it runs on %s, but fails its own probe"
                     .formatted(pod.nodeName().orElse("its node"))))
         : Optional.empty();
+  }
+
+  /** A proxy in the pod also closes connections while the server is still starting. */
+  private Optional<Problem> closesConnections(ObservedPod pod) {
+    boolean closes =
+        observed
+            .node(pod.name())
+            .unknownReason()
+            .equals(Optional.of(AerospikeEndpoint.CONNECTION_CLOSED));
+    if (!closes || !(pod.isServerReady() || hasServed(pod))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        problem(
+            Reason.SERVER_CLOSES_CONNECTIONS,
+            pod.name(),
+            "the server closes new connections, probably because its clients have reached proto-fd-max"));
+  }
+
+  private boolean hasServed(ObservedPod pod) {
+    return observed
+        .storedState()
+        .disruption()
+        .lastStable()
+        .map(stable -> stable.storage().containers().get(pod.name()))
+        .filter(run -> pod.containers().containerRunId().equals(Optional.of(run)))
+        .isPresent();
   }
 
   private Optional<Problem> failure(ObservedPod pod, Instant now) {

@@ -80,7 +80,8 @@ final class PreflightFixture {
         List.of(
             pod()
                 .ready(false)
-                .network(new ObservedPod.Network(node, none, none, 3000, false, none))
+                .network(
+                    new ObservedPod.Network(node, none, none, 3000, Optional.empty(), false, none))
                 .containers(new ObservedPod.Containers(server, Optional.of(problem), none, none))
                 .build());
     return this;

@@ -24,6 +24,7 @@ class ConfigMapPolicyTest {
             """
             namespace test {
             \tconflict-resolution-policy last-update-time
+            \tnsup-period 120
             \treplication-factor 2
             \tstorage-engine memory {
             \t\tdata-size 1073741824

@@ -59,6 +59,20 @@ class NetworkIsolationPolicyTest {
   }
 
   @Test
+  void admitsOnlyTheOperatorToTheAdminPort() {
+    JsonObject spec = body(view(KUBERNETES).withOperatorNamespace("operators")).map("spec");
+
+    assertThat(
+            spec.objects("ingress")
+                .filter(rule -> ports(rule).contains("3008"))
+                .map(rule -> rule.list("from").maps()))
+        .containsExactly(
+            List.of(
+                Doc.of(
+                    "{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: operators}}}")));
+  }
+
+  @Test
   void buildsEquivalentCiliumPolicy() {
     JsonObject spec = body(view(CILIUM)).map("spec");
 
@@ -99,7 +113,7 @@ class NetworkIsolationPolicyTest {
     assertThat(ports(spec.list("ingress").maps().getFirst()))
         .containsExactly("3011", "3012", "3021");
     assertThat(spec.objects("ingress").skip(1).flatMap(rule -> ports(rule).stream()))
-        .containsOnly("3010", "9200");
+        .containsOnly("3008", "3010", "9200");
   }
 
   @ParameterizedTest

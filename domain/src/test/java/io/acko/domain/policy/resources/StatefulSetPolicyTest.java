@@ -149,8 +149,7 @@ class StatefulSetPolicyTest {
       assertThat(server.map(probe).get("initialDelaySeconds")).as(probe).isEmpty();
     }
     JsonObject startup = server.map("startupProbe");
-    assertThat(number(startup, "periodSeconds") * number(startup, "failureThreshold"))
-        .isGreaterThanOrEqualTo(3_600);
+    assertThat(number(startup, "failureThreshold")).isEqualTo(Integer.MAX_VALUE);
   }
 
   private static int number(JsonObject probe, String field) {

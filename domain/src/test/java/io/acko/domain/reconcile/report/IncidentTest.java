@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
@@ -13,12 +15,14 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.Headline;
 import io.acko.domain.status.Headline.State;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +127,20 @@ class IncidentTest {
     assertThat(headline.state()).isEqualTo(State.DEGRADED);
     assertThat(headline.shown()).extracting(Problem::reason).containsExactly(expected);
     assertThat(headline.message()).doesNotContain("INFO");
+  }
+
+  @Test
+  void namesTheConnectionLimitIfAServerClosesConnections() {
+    ObservedCluster observed =
+        cluster
+            .observed()
+            .withNodes(
+                new TreeMap<>(
+                    Map.of(POD, new Reading.Unknown<>(AerospikeEndpoint.CONNECTION_CLOSED))));
+
+    assertThat(new PendingPods(observed).problems(Instant.EPOCH))
+        .extracting(Problem::reason)
+        .containsExactly(Reason.SERVER_CLOSES_CONNECTIONS);
   }
 
   @Test

@@ -84,7 +84,9 @@ class PendingPodsStatusTest {
     ObservedPod pod =
         TestPod.named(POD)
             .ready(false)
-            .network(new ObservedPod.Network(Optional.of("a"), none, none, 3000, false, none))
+            .network(
+                new ObservedPod.Network(
+                    Optional.of("a"), none, none, 3000, Optional.empty(), false, none))
             .containers(
                 new ObservedPod.Containers(
                     ServerContainerState.ABSENT, Optional.empty(), none, none))

@@ -2,6 +2,7 @@ package io.acko.adapters.aerospike.info;
 
 import com.aerospike.client.AerospikeException;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.AerospikeEndpoint;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -19,6 +20,7 @@ final class AerospikeFailureMapper {
 
   static String why(Throwable thrown, Duration timeout) {
     return switch (innermost(thrown)) {
+      case ConnectionClosedException _ -> AerospikeEndpoint.CONNECTION_CLOSED;
       case InvalidResponseException unusable -> text(unusable);
       case SocketTimeoutException _, CancellationException _ ->
           "no response within " + timeout.toMillis() + " ms";

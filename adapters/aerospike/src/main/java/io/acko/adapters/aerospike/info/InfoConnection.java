@@ -4,14 +4,16 @@ import com.aerospike.client.cluster.Connection;
 import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.InfoResponses;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 
 /** A connection to one Aerospike node. All its requests share one deadline. */
 final class InfoConnection implements Closeable {
   private final Connection connection;
-  private final InputStream input;
+  private final DeadlineInputStream input;
 
   private InfoConnection(Connection connection, Deadline deadline) {
     this.connection = connection;
@@ -22,6 +24,13 @@ final class InfoConnection implements Closeable {
     return new InfoConnection(new Connection(address, deadline.millisLeft()), deadline);
   }
 
+  /** Leaves half of the time, so that the caller can still report why it tried a blocked port. */
+  static InfoConnection openFallback(InetSocketAddress address, Deadline deadline)
+      throws IOException {
+    return new InfoConnection(
+        new Connection(address, Math.ceilDiv(deadline.millisLeft(), 2)), deadline);
+  }
+
   /** Sends a request, without retries, and reads the responses. */
   InfoResponses send(InfoRequest request) throws IOException {
     String body = request.body();
@@ -29,8 +38,12 @@ final class InfoConnection implements Closeable {
       return request.read("");
     }
     byte[] frame = InfoFrame.of(body);
-    connection.write(frame, frame.length);
-    return request.read(InfoFrame.read(input));
+    try {
+      connection.write(frame, frame.length);
+      return request.read(InfoFrame.read(input));
+    } catch (EOFException | SocketException closed) {
+      throw input.hasReceived ? closed : new ConnectionClosedException(closed);
+    }
   }
 
   @Override
@@ -42,6 +55,7 @@ final class InfoConnection implements Closeable {
   private static final class DeadlineInputStream extends InputStream {
     private final Connection connection;
     private final Deadline deadline;
+    private boolean hasReceived;
 
     DeadlineInputStream(Connection connection, Deadline deadline) {
       this.connection = connection;
@@ -57,7 +71,9 @@ final class InfoConnection implements Closeable {
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
       connection.setTimeout(deadline.millisLeft());
-      return connection.read(into, offset, length);
+      int count = connection.read(into, offset, length);
+      hasReceived |= count > 0;
+      return count;
     }
   }
 }

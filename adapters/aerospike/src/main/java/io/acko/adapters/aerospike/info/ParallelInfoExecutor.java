@@ -1,5 +1,6 @@
 package io.acko.adapters.aerospike.info;
 
+import com.aerospike.client.AerospikeException;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.net.InetSocketAddress;
@@ -58,6 +59,16 @@ final class ParallelInfoExecutor {
     InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
     try (InfoConnection server = InfoConnection.open(address, deadline)) {
       return query.ask(server);
+    } catch (ConnectionClosedException closed) {
+      // The service port comes first, because only its answer shows that clients are served.
+      InetSocketAddress admin =
+          new InetSocketAddress(node.host(), node.adminPort().orElseThrow(() -> closed));
+      try (InfoConnection server = InfoConnection.openFallback(admin, deadline)) {
+        return query.ask(server);
+      } catch (AerospikeException.Connection unreachable) {
+        closed.addSuppressed(unreachable);
+        throw closed;
+      }
     }
   }
 

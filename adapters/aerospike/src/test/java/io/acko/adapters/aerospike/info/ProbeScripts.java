@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AdminPort;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.spec.ClusterKey;
@@ -44,6 +45,12 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
     return run(ServerProbes.liveness(server.port(), Probes.DEFAULT), "");
   }
 
+  /** Runs a liveness probe that waits for only a second. */
+  String briefLiveness() throws IOException, InterruptedException {
+    JsonObject brief = JsonObject.build().put("timeoutSeconds", 2).build();
+    return run(ServerProbes.liveness(server.port(), new Probes(brief, brief, brief)), "");
+  }
+
   private Path conf() {
     return folder.resolve("aerospike.conf");
   }
@@ -69,7 +76,11 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
             ServerProbes.VARIABLE,
             ServerProbes.SCRIPT
                 .replace("127.0.0.1", server.host())
+                .replace("/proc/", folder + "/proc/")
                 .replace("/readiness-gate/state", folder + "/gate"));
+    server
+        .adminPort()
+        .ifPresent(port -> shell.environment().put(AdminPort.VARIABLE, port.toString()));
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
@@ -99,20 +103,67 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
   }
 
   @Test
-  void allProbesFailWithoutServer() throws Exception {
+  void loadingServerIsNeitherStartedNorReady() throws Exception {
     ProbeScripts pod = new ProbeScripts(Loopback.closedPort(), folder);
 
-    assertThat(List.of(pod.startup(), pod.liveness(), pod.readiness(List.of())))
+    assertThat(List.of(pod.startup(), pod.readiness(List.of())))
         .allSatisfy(outcome -> assertThat(outcome).contains("refused"));
   }
 
-  @Test
-  void livenessFailsIfServerHangs() throws Exception {
-    try (WireServers servers = new WireServers()) {
-      ProbeScripts pod = alone(servers);
-      servers.mute(pod.server());
+  @ParameterizedTest
+  @CsvSource({"S,false", "T,false", "R,true", "D,true"})
+  void silentServerIsAliveWhileAThreadWaitsForCpuOrDisk(String state, boolean alive)
+      throws Exception {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("proc/7/task/8")).resolve("stat"),
+        "8 (asd) " + state + " 1\n");
+    Files.writeString(folder.resolve("proc/7/comm"), "asd\n");
+    try (ServerSocket silent = new ServerSocket(0)) {
+      ProbeScripts pod =
+          new ProbeScripts(
+              new AerospikeEndpoint("pod", "127.0.0.1", silent.getLocalPort()), folder);
 
-      assertThat(pod.liveness()).isEqualTo("no response to partition-generation");
+      assertThat(pod.briefLiveness()).startsWith(alive ? SUCCESS : "the server does not respond");
+    }
+  }
+
+  @Test
+  void serverAtItsConnectionLimitStaysUpAndIsReadOnItsAdminPort() throws Exception {
+    try (WireServers servers = new WireServers();
+        ServerSocket full = new ServerSocket(0)) {
+      Thread.startVirtualThread(() -> closeEveryConnection(full));
+      AerospikeEndpoint admin = alone(servers).server();
+      AerospikeEndpoint plain = new AerospikeEndpoint("pod", admin.host(), full.getLocalPort());
+      AerospikeEndpoint both =
+          new AerospikeEndpoint("pod", admin.host(), plain.port(), Optional.of(admin.port()));
+      AerospikeEndpoint blocked =
+          new AerospikeEndpoint("pod", admin.host(), plain.port(), Optional.of(1));
+      ProbeScripts pod = new ProbeScripts(plain, folder);
+
+      assertThat(List.of(pod.startup(), pod.liveness())).containsOnly(SUCCESS);
+      assertThat(pod.readiness(List.of())).contains("proto-fd-max");
+      assertThat(new ProbeScripts(both, folder).readiness(List.of())).isEqualTo(SUCCESS);
+      assertThat(pod.readiness(List.of())).as("once it has joined").isEqualTo(SUCCESS);
+      assertThat(readFailures(both)).isEmpty();
+      assertThat(readFailures(plain)).containsExactly(AerospikeEndpoint.CONNECTION_CLOSED);
+      assertThat(readFailures(blocked)).containsExactly(AerospikeEndpoint.CONNECTION_CLOSED);
+    }
+  }
+
+  private static List<String> readFailures(AerospikeEndpoint server) {
+    return new InfoProtocolReader()
+        .read(List.of(server), Duration.ofMinutes(1)).values().stream()
+            .flatMap(reading -> reading.unknownReason().stream())
+            .toList();
+  }
+
+  private static void closeEveryConnection(ServerSocket listener) {
+    try {
+      while (true) {
+        listener.accept().close();
+      }
+    } catch (IOException _) {
+      // The test has closed the listener.
     }
   }
 

@@ -87,7 +87,8 @@ public final class PodMapper {
         address(pod, PodStatus::getPodIP, status -> status.getPodIPs().stream().map(PodIP::getIp)),
         address(
             pod, PodStatus::getHostIP, status -> status.getHostIPs().stream().map(HostIP::getIp)),
-        server(pod).flatMap(PodMapper::servicePort).orElse(SERVICE_PORT),
+        server(pod).flatMap(server -> port(server, "service")).orElse(SERVICE_PORT),
+        server(pod).flatMap(server -> port(server, ObjectNames.ADMIN_PORT)),
         hasAddressVolume(pod),
         initReport(pod)
             .flatMap(report -> nonEmpty(report.group(2).strip()))
@@ -225,9 +226,9 @@ public final class PodMapper {
             .findFirst();
   }
 
-  private static Optional<Integer> servicePort(Container server) {
+  private static Optional<Integer> port(Container server, String name) {
     return server.getPorts().stream()
-        .filter(port -> "service".equals(port.getName()))
+        .filter(port -> name.equals(port.getName()))
         .map(ContainerPort::getContainerPort)
         .filter(Objects::nonNull)
         .findFirst();

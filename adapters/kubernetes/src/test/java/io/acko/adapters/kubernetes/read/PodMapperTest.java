@@ -79,6 +79,7 @@ class PodMapperTest {
                     Optional.of("10.0.0.7"),
                     Optional.of("192.168.0.1"),
                     4000,
+                    Optional.empty(),
                     false,
                     Optional.empty()),
                 new ObservedPod.Containers(

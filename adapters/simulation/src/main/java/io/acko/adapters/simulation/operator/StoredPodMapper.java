@@ -57,7 +57,8 @@ final class StoredPodMapper {
             nonEmpty(state.node()),
             nonEmpty(state.address()),
             nonEmpty(state.node()),
-            servicePort(server),
+            port(server, "service").orElse(SERVICE_PORT),
+            port(server, ObjectNames.ADMIN_PORT),
             hasAddressVolume(pod),
             nonEmpty(PodFiles.addresses(pod, state.configFiles()))),
         new ObservedPod.Containers(
@@ -148,12 +149,11 @@ final class StoredPodMapper {
         .orElse(JsonObject.EMPTY);
   }
 
-  private static int servicePort(JsonObject server) {
+  private static Optional<Integer> port(JsonObject server, String name) {
     return server.list("ports").maps().stream()
-        .filter(port -> port.text("name").equals(Optional.of("service")))
+        .filter(port -> port.text("name").equals(Optional.of(name)))
         .findFirst()
         .flatMap(port -> port.get("containerPort"))
-        .flatMap(JsonValue::asInteger)
-        .orElse(SERVICE_PORT);
+        .flatMap(JsonValue::asInteger);
   }
 }

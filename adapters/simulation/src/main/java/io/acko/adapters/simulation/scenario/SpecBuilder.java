@@ -209,7 +209,7 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Sets whether the namespaces have an {@code nsup-period}, without which a TTL is forbidden. */
+  /** Sets whether the namespaces set a short {@code nsup-period} instead of the default. */
   SpecBuilder expiration(boolean on) {
     expiration = on;
     return this;

@@ -19,7 +19,7 @@ record ServerContainerSpec(
     @JsonPropertyDescription("Security context of the Aerospike container.")
         @SchemaFrom(type = SecurityContext.class)
         @Nullable JsonNode securityContext,
-    @JsonPropertyDescription("Timing of the startup probe. By default, a start may take an hour.")
+    @JsonPropertyDescription("Timing of the startup probe. By default, a start has no time limit.")
         @Nullable ProbeSpec startupProbe,
     @JsonPropertyDescription(
             "Timing of the readiness probe. Defaults to 1 failure, every 20 seconds.")

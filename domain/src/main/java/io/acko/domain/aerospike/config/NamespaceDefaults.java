@@ -1,0 +1,67 @@
+package io.acko.domain.aerospike.config;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterDefaults;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The namespace parameters that {@link ClusterDefaults} adds where the spec does not set them. */
+public final class NamespaceDefaults {
+  private static final String NSUP_PERIOD = "nsup-period";
+
+  /** As in the official image. With the server's default of 0, it refuses writes with a TTL. */
+  private static final int NSUP_PERIOD_SECONDS = 120;
+
+  private NamespaceDefaults() {}
+
+  /**
+   * Returns the namespaces that refuse writes with a TTL although the spec does not ask for that.
+   */
+  public static List<String> refusingTtl(ClusterSpec spec, ClusterDefaults defaults) {
+    return namespaces(spec, defaults)
+        .filter(NamespaceDefaults::lacksExpiration)
+        .map(namespace -> namespace.text("name").orElse(""))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the namespaces of all racks, with the defaults. */
+  static Stream<JsonObject> namespaces(ClusterSpec spec, ClusterDefaults defaults) {
+    return ServerConfig.ofRacks(spec)
+        .flatMap(config -> config.document().stream())
+        .flatMap(config -> addTo(config, defaults).objects("namespaces"));
+  }
+
+  static JsonObject addTo(JsonObject config, ClusterDefaults defaults) {
+    List<JsonValue> namespaces =
+        config.list("namespaces").items().stream()
+            .map(
+                item ->
+                    item instanceof JsonObject namespace ? defaulted(namespace, defaults) : item)
+            .toList();
+    return namespaces.isEmpty() ? config : config.with("namespaces", JsonArray.of(namespaces));
+  }
+
+  private static JsonObject defaulted(JsonObject written, ClusterDefaults defaults) {
+    JsonObject namespace = written;
+    if (defaults.resolvesConflictsByTime() && isUnset(written, ConflictResolution.SETTING)) {
+      namespace =
+          namespace.with(ConflictResolution.SETTING, JsonValue.of(ConflictResolution.BY_TIME));
+    }
+    if (defaults.expiresRecords() && lacksExpiration(written)) {
+      namespace = namespace.with(NSUP_PERIOD, JsonValue.of(NSUP_PERIOD_SECONDS));
+    }
+    return namespace;
+  }
+
+  private static boolean lacksExpiration(JsonObject namespace) {
+    return isUnset(namespace, NSUP_PERIOD) && !namespace.isTrue("allow-ttl-without-nsup");
+  }
+
+  private static boolean isUnset(JsonObject namespace, String setting) {
+    return namespace.get(setting).stream().allMatch(JsonValue::isEmpty);
+  }
+}

@@ -1,0 +1,51 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.config.ServerPort;
+import io.acko.domain.spec.ClusterDefaults;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The port on which a server of 8.1 or later answers info requests even at {@code proto-fd-max}
+ * (ADR 0095).
+ *
+ * <p>The default is in the pod template, and the init container adds it to the configuration. The
+ * ConfigMap cannot hold it, because during an upgrade a server of 8.0 may start from the same file.
+ */
+public final class AdminPort {
+  /** The variable that holds the number, for the init container and the probes. */
+  public static final String VARIABLE = "ACKO_ADMIN_PORT";
+
+  /** Not 3003, which firewalls may still admit as the former info port. */
+  private static final int DEFAULT = 3008;
+
+  private AdminPort() {}
+
+  /**
+   * Returns the configured port, or else the default. There is none on the host network, where a
+   * firewall may protect only the known ports and other programs may use any port.
+   */
+  static Optional<Integer> of(ClusterSpec spec, ServerConfig config, ClusterDefaults defaults) {
+    if (config.adminPort().isPresent()) {
+      return config.adminPort();
+    }
+    if (!defaults.opensAdminPort()
+        || spec.pod().hostNetwork()
+        || !ServerConfig.supportsAdminPort(spec)) {
+      return Optional.empty();
+    }
+    Set<Integer> taken = new HashSet<>();
+    taken.add(spec.monitoring().port());
+    Stream.of(ServerPort.values()).map(config::number).forEach(taken::add);
+    Stream.concat(spec.pod().sidecars().stream(), spec.pod().initContainers().stream())
+        .flatMap(container -> container.objects("ports"))
+        .forEach(port -> port.integer("containerPort").ifPresent(taken::add));
+    return Stream.iterate(DEFAULT, port -> port + 1)
+        .filter(port -> !taken.contains(port))
+        .findFirst();
+  }
+}
