@@ -112,7 +112,8 @@ spec:
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
             unless max by (namespace, exported_namespace, name) (
-              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
+              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13
+              or acko_cluster_problem{reason="PlannedChange"})
           for: 15m
           labels: {severity: warning}
           annotations:
@@ -159,6 +160,7 @@ spec:
         - alert: AerospikeDataAtRisk
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_problem{reason=~"NodesLost|RecordsUnavailable|RecordsMayBeLost"}) == 1
+            unless max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="PlannedChange"})
           for: 30m
           labels: {severity: critical}
           annotations:

@@ -1926,7 +1926,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                       startupProbe:
                         description: "Timing of the startup probe. By default, a start\
-                          \ has no time limit."
+                          \ may take an hour."
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\

@@ -287,7 +287,8 @@ public final class TestCluster {
                   ready ? Optional.empty() : Optional.of(Clusters.NOON),
                   gated,
                   satisfied,
-                  gateOpen))
+                  gateOpen,
+                  false))
           .volumes(volumes)
           .refill(refill)
           .creationTime(creationTime)

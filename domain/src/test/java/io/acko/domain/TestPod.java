@@ -72,7 +72,7 @@ public final class TestPod {
                 false,
                 none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
-            new Readiness(true, Optional.empty(), false, false, false),
+            new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));
@@ -181,7 +181,8 @@ public final class TestPod {
             ready ? Optional.empty() : Optional.of(Clusters.NOON),
             readiness.hasGate(),
             readiness.gateSatisfied(),
-            readiness.gateOpen());
+            readiness.gateOpen(),
+            readiness.evicted());
     return this;
   }
 

@@ -90,7 +90,8 @@ public final class ProjectedClusterState {
             new ObservedPod.Revision(none, "", "", "", "", "", "", List.of()),
             new ObservedPod.Network(none, none, none, 0, Optional.empty(), false, none),
             new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
-            new ObservedPod.Readiness(/* ready= */ true, Optional.empty(), false, false, false),
+            new ObservedPod.Readiness(
+                /* ready= */ true, Optional.empty(), false, false, false, false),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * pods that were out of blocks. Emptying such a pod loses nothing; emptying another one may.
  */
 final class IncompleteReplicas {
+  private static final int STANDARD_DEVIATIONS = 3;
+
   private IncompleteReplicas() {}
 
   /** Lists the pods that are out of blocks, and drops those that were replaced. */
@@ -97,8 +99,10 @@ final class IncompleteReplicas {
     if (listed.isEmpty()) {
       // A node can run out of blocks and recover while the operator is stopped.
       long records = NamespaceHealthChecks.recordCounts(context).getOrDefault(name, 0L);
-      return Optional.of("has fewer replicas than its replication factor requires")
-          .filter(_ -> RecordCountCheck.isSignificant(missingRecords(context, name), records));
+      long unexplained = missingRecords(context, name) - expirationNoise(context, name, records);
+      return RecordCountCheck.isSignificant(unexplained, records)
+          ? Optional.of("has fewer replicas than its replication factor requires")
+          : Optional.empty();
     }
     // Nodes fill up together, and defragmentation frees a block between two queries.
     List<String> others =
@@ -110,6 +114,16 @@ final class IncompleteReplicas {
             .toList();
     return Optional.of("ran out of free blocks on " + String.join(", ", others))
         .filter(_ -> !others.isEmpty());
+  }
+
+  /**
+   * Each node expires its masters and its replicas at its own time. Which of them expire is random,
+   * so the counts differ by about the square root of their number.
+   */
+  private static long expirationNoise(SafetyContext context, String name, long records) {
+    boolean expires =
+        context.members().stream().anyMatch(has(context, name, ObservedNamespace::hasExpirations));
+    return expires ? Math.round(STANDARD_DEVIATIONS * Math.sqrt(records)) : 0;
   }
 
   private static Stream<ObservedPod> wereOutOfBlocks(

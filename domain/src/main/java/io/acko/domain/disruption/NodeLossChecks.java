@@ -137,7 +137,13 @@ final class NodeLossChecks {
                     .forEach(
                         (name, uid) -> {
                           if (isLost.test(name, uid)) {
-                            found.put(name, new LostNode(uid, stable.clusterKey(), context.now()));
+                            found.put(
+                                name,
+                                new LostNode(
+                                    uid,
+                                    stable.clusterKey(),
+                                    context.now(),
+                                    isEvicted(context, name, uid)));
                           }
                         }));
     return found;
@@ -148,6 +154,13 @@ final class NodeLossChecks {
     return same.filter(ObservedPod::isServerReady).isEmpty()
         || hasRestarted(context, name)
         || (isUnreachable(context, name) && hasChanged(context));
+  }
+
+  private static boolean isEvicted(SafetyContext context, String name, Uid uid) {
+    return context
+        .pod(name)
+        .filter(pod -> pod.uid().equals(uid) && pod.readiness().evicted())
+        .isPresent();
   }
 
   private static boolean isUnreachable(SafetyContext context, String name) {

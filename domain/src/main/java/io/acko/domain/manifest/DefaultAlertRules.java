@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Reason;
 import java.util.Map;
 
 /**
@@ -31,7 +32,8 @@ final class DefaultAlertRules {
             alert(
                 cluster,
                 "AerospikeNodeDown",
-                "up{%1$s} == 0 or aerospike_node_up{%1$s} == 0".formatted(job),
+                unlessPlanned(
+                    names, "up{%1$s} == 0 or aerospike_node_up{%1$s} == 0".formatted(job)),
                 "1m",
                 "critical",
                 "Aerospike node {{ $labels.instance }} of cluster "
@@ -45,8 +47,8 @@ final class DefaultAlertRules {
                 "critical",
                 "Namespace {{ $labels.ns }} on {{ $labels.instance }} is in stop-writes and "
                     + "rejects writes."),
-            usageAlert(cluster, "AerospikeHighDiskUsage", job, "device"),
-            usageAlert(cluster, "AerospikeHighMemoryUsage", job, "memory"),
+            usageAlert(names, "AerospikeHighDiskUsage", job, "device"),
+            usageAlert(names, "AerospikeHighMemoryUsage", job, "memory"),
             // Compares with the due time, so it stays silent for a paused or idle cluster.
             alert(
                 cluster,
@@ -80,16 +82,27 @@ final class DefaultAlertRules {
     return JsonObject.of("name", cluster + ".rules").with("rules", rules);
   }
 
-  private static JsonObject usageAlert(String cluster, String name, String job, String engine) {
+  private static JsonObject usageAlert(ObjectNames names, String name, String job, String engine) {
     return alert(
-        cluster,
+        names.cluster().name(),
         name,
-        "aerospike_namespace_data_used_pct{%s,storage_engine=\"%s\"} > %s"
-            .formatted(job, engine, USED_PERCENT),
+        unlessPlanned(
+            names,
+            "aerospike_namespace_data_used_pct{%s,storage_engine=\"%s\"} > %s"
+                .formatted(job, engine, USED_PERCENT)),
         "5m",
         "warning",
         "Namespace {{ $labels.ns }} on {{ $labels.instance }} is {{ $value }}% full. "
             + "By default, writes stop at 70%.");
+  }
+
+  /** A pod is down, and the others hold its share, in every planned restart. */
+  private static String unlessPlanned(ObjectNames names, String expression) {
+    return "(%s) unless on () (%s and acko_cluster_problem{reason=\"%s\"})"
+        .formatted(
+            expression,
+            operatorMetric(names, "acko_cluster_problem"),
+            Reason.PLANNED_CHANGE.text());
   }
 
   /** Matches both label names: Prometheus renames {@code namespace} unless it honors labels. */

@@ -105,13 +105,16 @@ public record ObservedPod(
    *     annotation
    * @param gateSatisfied whether the condition of that gate is true
    * @param gateOpen whether the annotation of that gate lets the readiness probe pass
+   * @param evicted whether the condition DisruptionTarget says that the eviction API has admitted
+   *     the pod's removal
    */
   public record Readiness(
       boolean ready,
       Optional<Instant> notReadySince,
       boolean hasGate,
       boolean gateSatisfied,
-      boolean gateOpen) {}
+      boolean gateOpen,
+      boolean evicted) {}
 
   /** Returns the kind and name of the pod. */
   public ObjectRef ref() {

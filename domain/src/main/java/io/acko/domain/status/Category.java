@@ -27,10 +27,15 @@ public enum Category {
   FEWER_REPLICAS(INFO, ConditionType.DATA_AT_RISK),
   /** A change waits for something that usually ends by itself, and can become overdue. */
   WAITING(INFO, ConditionType.DISRUPTION_BLOCKED),
-  /** A wait that ends by a known time, or delays no change of the spec. It is never overdue. */
+  /**
+   * A wait that the spec asks for, ends by a known time, or delays no change of the spec. It is
+   * never overdue.
+   */
   EXPECTED_WAIT(INFO, ConditionType.DISRUPTION_BLOCKED),
   /** A step of a change. It explains the phase, and is not listed as a problem. */
   PROGRESS(INFO, ConditionType.RECONCILING),
+  /** Pods are away or starting, and nothing has failed. Alerts use it to stay silent. */
+  PLANNED(INFO, ConditionType.RECONCILING),
   SPEC_WARNING(INFO, ConditionType.SPEC_WARNINGS),
   ACCESS_CONTROL(INFO, ConditionType.ACL_SYNCED),
   REVISION(INFO, ConditionType.REVISION_PENDING);

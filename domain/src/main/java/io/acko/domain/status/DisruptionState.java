@@ -66,6 +66,20 @@ public record DisruptionState(
     return with(copy -> copy.lostNodes = all);
   }
 
+  /** Returns whether the pod has left by the operator's decision or by an allowed eviction. */
+  public boolean hasLeftAsPlanned(String pod) {
+    LostNode lost = lostNodes.get(pod);
+    if (lost == null) {
+      return false;
+    }
+    return lost.evicted()
+        || journal.restarts(pod)
+        || journal
+            .scaleDown()
+            .filter(removal -> removal.wasReady() && removal.pods().containsKey(pod))
+            .isPresent();
+  }
+
   public DisruptionState withJournal(Journal next) {
     return with(copy -> copy.journal = next);
   }

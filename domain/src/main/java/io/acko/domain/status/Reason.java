@@ -134,11 +134,7 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a lost pod may hold the only replica of some records",
       "restore the node, or accept the loss with the command in the message"),
-  AWAITING_CANARY_APPROVAL(
-      "AwaitingCanaryApproval",
-      Category.BLOCKED,
-      "the canary pod is ready, and the rolling restart is waiting for approval",
-      "check the pod, then run the command in the condition's message, or revert the change"),
+
   RESTART_INEFFECTIVE(
       "RestartIneffective",
       Category.BLOCKED,
@@ -337,7 +333,7 @@ public enum Reason implements ApiEnum {
   DISRUPTION_OVERDUE(
       "DisruptionOverdue",
       Category.OTHER,
-      "a pod restart or removal has been waiting for 30 minutes",
+      "a pod restart or removal has made no progress for 30 minutes",
       "remove the cause in the message; safety checks never time out"),
   DELETION_PROTECTED(
       "DeletionProtected",
@@ -407,7 +403,7 @@ public enum Reason implements ApiEnum {
   NODES_LOST(
       "NodesLost",
       Category.FEWER_REPLICAS,
-      "some Aerospike nodes have left since the cluster was last stable, so some data has fewer replicas",
+      "some Aerospike nodes have failed since the cluster was last stable, so some data has fewer replicas",
       "do not delete any other pod until the cluster is stable"),
   GENERATION_NOT_OBSERVED(
       "GenerationNotObserved",
@@ -574,6 +570,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "a step must be retried later, for example because a PDB denied an eviction",
       "wait for the retry; if it persists, fix the cause in the message"),
+  AWAITING_CANARY_APPROVAL(
+      "AwaitingCanaryApproval",
+      Category.EXPECTED_WAIT,
+      "the canary pod is ready, and the rolling restart is waiting for approval",
+      "check the pod, then run the command in the condition's message, or revert the change"),
   OUTSIDE_MAINTENANCE_WINDOW(
       "OutsideMaintenanceWindow",
       Category.EXPECTED_WAIT,
@@ -619,6 +620,11 @@ public enum Reason implements ApiEnum {
       Category.PROGRESS,
       "a deleted cluster waits for its PVCs to go",
       "wait; if it persists, check the PVCs for finalizers"),
+  PLANNED_CHANGE(
+      "PlannedChange",
+      Category.PLANNED,
+      "pods are being restarted, evicted, added or removed as planned, and the cluster is not stable yet",
+      "no action needed; do not delete another pod meanwhile"),
   VALIDATION_WARNING(
       "ValidationWarning",
       Category.SPEC_WARNING,

@@ -168,7 +168,7 @@ record Degradation(String name, Consumer<TestCluster> change) {
                                         Map.of(
                                             pod,
                                             new LostNode(
-                                                new Uid("old"), "0LD", Clusters.NOON)))))));
+                                                new Uid("old"), "0LD", Clusters.NOON, false)))))));
       }
     }
     return all;

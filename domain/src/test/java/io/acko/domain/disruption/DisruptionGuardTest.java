@@ -81,7 +81,7 @@ class DisruptionGuardTest {
   @Test
   void rejectsOldClusterKeyAfterNodeLeft() {
     TestCluster cluster = TestCluster.stable(3);
-    LostNode left = new LostNode(new Uid("uid-demo-0-1"), TestCluster.KEY, Clusters.NOON);
+    LostNode left = new LostNode(new Uid("uid-demo-0-1"), TestCluster.KEY, Clusters.NOON, false);
     cluster.operatorState(
         cluster
             .operatorState()
@@ -250,7 +250,7 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(4);
     cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
     cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
-    LostNode left = new LostNode(new Uid("old"), TestCluster.KEY, Clusters.NOON);
+    LostNode left = new LostNode(new Uid("old"), TestCluster.KEY, Clusters.NOON, false);
     cluster.operatorState(
         cluster
             .operatorState()

@@ -16,22 +16,15 @@ import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Disruption;
-import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds why a change cannot start or finish. */
 final class ChangeProblems {
-  /** After this time a wait is reported as overdue. No safety check is skipped. */
-  private static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
 
   /** Fewer failures in a row are common, and need nobody. */
   private static final int LASTING_FAILURES = 3;
@@ -119,29 +112,18 @@ final class ChangeProblems {
         .map(message -> new Problem(Reason.EVICTION_WOULD_LOSE_DATA, message));
   }
 
-  static Optional<Problem> overdue(StatusInput input, Optional<Problem> blocked, String activity) {
+  static Optional<Problem> overdue(
+      StatusInput input, PlannedChange planned, Optional<Problem> blocked, String activity) {
     boolean waits = blocked.filter(wait -> !wait.is(Category.EXPECTED_WAIT)).isPresent();
-    return overdueAt(waits ? input.before() : ClusterStatus.NONE, input.operatorState())
-        .filter(time -> !input.now().isBefore(time))
-        .map(
-            _ ->
-                "Waiting for more than %d minutes: %s"
-                    .formatted(
-                        OVERDUE_AFTER.toMinutes(), blocked.map(Problem::message).orElse(activity)))
-        .map(message -> new Problem(Reason.DISRUPTION_OVERDUE, message));
-  }
-
-  /** Returns when the wait in the status, or the oldest open disruption, becomes overdue. */
-  static Optional<Instant> overdueAt(ClusterStatus status, PersistedOperatorState state) {
-    return Stream.concat(
-            status
-                .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-                .filter(_ -> status.problem(Category.EXPECTED_WAIT).isEmpty())
-                .map(Condition::lastTransitionTime)
-                .stream(),
-            state.journal().active().stream().map(Disruption::startTime))
-        .min(Instant::compareTo)
-        .map(time -> time.plus(OVERDUE_AFTER));
+    if (!planned.isOverdue(waits ? input.before() : ClusterStatus.NONE)) {
+      return Optional.empty();
+    }
+    String message =
+        "Waiting for more than %d minutes: %s"
+            .formatted(
+                PlannedChange.OVERDUE_AFTER.toMinutes(),
+                blocked.map(Problem::message).orElse(activity));
+    return Optional.of(new Problem(Reason.DISRUPTION_OVERDUE, message));
   }
 
   /** Returns the failure that has opened the breaker, or that is being retried. */

@@ -3,9 +3,10 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.disruption.DataLossDetector;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Category;
@@ -25,12 +26,17 @@ final class DataProblems {
   private DataProblems() {}
 
   /** While an outage lasts, the advice is that for its cause, so the two cannot conflict. */
-  static List<Problem> of(StatusInput input, List<Problem> podProblems) {
+  static List<Problem> of(StatusInput input, List<Problem> podProblems, PlannedChange planned) {
     Optional<Problem> cause = podProblems.stream().filter(Problem::needsPerson).findFirst();
     Optional<Problem> loss =
-        input.operatorState().possibleDataLoss().map(found -> loss(input, found));
+        input
+            .operatorState()
+            .possibleDataLoss()
+            .filter(found -> !concernsOnlyCaches(input, found))
+            .map(found -> loss(input, found, planned));
     Optional<Problem> lostNodes =
-        lostNodes(input, podProblems).filter(_ -> loss.filter(DataProblems::isOutage).isEmpty());
+        lostNodes(input, podProblems, planned)
+            .filter(_ -> loss.filter(DataProblems::isOutage).isEmpty());
     return Stream.concat(loss.stream(), lostNodes.stream())
         .map(
             problem ->
@@ -41,11 +47,16 @@ final class DataProblems {
         .toList();
   }
 
+  /** The application fills a cache again, so there is nothing to check or restore. */
+  private static boolean concernsOnlyCaches(StatusInput input, PossibleDataLoss loss) {
+    return input.inEffect().resource().lifecycle().cacheNamespaces().containsAll(loss.namespaces());
+  }
+
   private static boolean isOutage(Problem problem) {
     return problem.severity() == Problem.Severity.CRITICAL;
   }
 
-  private static Problem loss(StatusInput input, PossibleDataLoss loss) {
+  private static Problem loss(StatusInput input, PossibleDataLoss loss, PlannedChange planned) {
     String namespaces = String.join(", ", loss.namespaces());
     String pods = String.join(", ", loss.pods());
     if (loss.onlyRecentWrites()) {
@@ -57,7 +68,7 @@ final class DataProblems {
     }
     DisruptionState state = input.operatorState().disruption();
     Problem.Severity whileItLasts =
-        isPlanned(input) && isAccepted(input, loss.namespaces())
+        planned.explainsAllAbsences() && isAccepted(input, loss.namespaces())
             ? Problem.Severity.INFO
             : Problem.Severity.CRITICAL;
     ClusterKey key = input.observed().resource().key();
@@ -78,23 +89,37 @@ final class DataProblems {
                     "acko restore %s -n %s".formatted(key.name(), key.namespace())));
   }
 
-  private static boolean isPlanned(StatusInput input) {
-    DisruptionState state = input.operatorState().disruption();
-    return state.lostNodes().keySet().stream().allMatch(state.journal()::restarts)
-        && input.observed().pods().stream().noneMatch(DataProblems::hasFailed);
-  }
-
   private static boolean isAccepted(StatusInput input, List<String> namespaces) {
     return namespaces.stream().allMatch(DataLossOverride.of(input.observed().resource())::covers);
   }
 
   private static boolean hasReturned(StatusInput input, List<Problem> podProblems, String pod) {
-    return input.observed().pod(pod).filter(ObservedPod::isServerReady).isPresent()
-        && podProblems.stream()
+    if (input.observed().pod(pod).filter(ObservedPod::isServerReady).isEmpty()) {
+      return false;
+    }
+    return areAllCounted(input.observed())
+        || podProblems.stream()
             .noneMatch(problem -> problem.is(Category.MEMBER) && problem.subject().equals(pod));
   }
 
-  private static Optional<Problem> lostNodes(StatusInput input, List<Problem> podProblems) {
+  /** A node that is only slow to answer the operator stays in the cluster of the others. */
+  private static boolean areAllCounted(ObservedCluster observed) {
+    List<AerospikeEndpoint> servers = observed.servers();
+    List<Integer> sizes =
+        servers.stream()
+            .flatMap(
+                server ->
+                    observed
+                        .node(server.pod())
+                        .flatMap(node -> node.membership().size())
+                        .known()
+                        .stream())
+            .toList();
+    return !sizes.isEmpty() && sizes.stream().allMatch(size -> size >= servers.size());
+  }
+
+  private static Optional<Problem> lostNodes(
+      StatusInput input, List<Problem> podProblems, PlannedChange planned) {
     ClusterResource resource = input.inEffect().resource();
     DisruptionState state = input.operatorState().disruption();
     Set<String> lost = state.lostNodes().keySet();
@@ -117,6 +142,9 @@ final class DataProblems {
                                         absent, stable, input.observed())))
             .map(Map.Entry::getKey)
             .toList();
+    if (withoutReplica.isEmpty() && planned.isOnTrack()) {
+      return Optional.empty();
+    }
     if (withoutReplica.isEmpty()) {
       return Optional.of(
           new Problem(
@@ -131,7 +159,7 @@ final class DataProblems {
                 () ->
                     Optional.of("You have accepted that")
                         .filter(_ -> isAccepted(input, withoutReplica)))
-            .filter(_ -> isPlanned(input));
+            .filter(_ -> planned.explainsAllAbsences());
     if (downtime.isPresent()) {
       return Optional.of(
           new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get())
@@ -147,11 +175,5 @@ final class DataProblems {
                 + (persistent
                     ? ", and return only with their PVCs"
                     : ", and are lost if those servers stop or have stopped")));
-  }
-
-  /** A server that fails after its planned restart loses the writes that it had not flushed. */
-  private static boolean hasFailed(ObservedPod pod) {
-    return pod.server() == ServerContainerState.UNKNOWN
-        || (pod.server() == ServerContainerState.ENDED && !pod.terminating());
   }
 }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Computes {@code status.internal.members}. A node is listed from when it has joined the cluster
- * until the operator restarts or removes its pod, so planned changes are never reported as
- * problems.
+ * until the operator restarts or removes its pod or the PDB allows its eviction, so planned changes
+ * are never reported as problems.
  */
 final class MemberTracker {
   private final ObservedCluster observed;
@@ -50,7 +50,7 @@ final class MemberTracker {
   /** A ready pod without an entry has joined earlier, for example before the status was lost. */
   private Optional<Member> previous(String name) {
     return Optional.ofNullable(observed.status().members().get(name))
-        .filter(member -> member.isMissing() || !wasStoppedByOperator(name, member.pod()))
+        .filter(member -> member.isMissing() || !wasStoppedAsPlanned(name, member.pod()))
         .or(
             () ->
                 observed
@@ -114,10 +114,17 @@ final class MemberTracker {
         .map(ObservedPod::name);
   }
 
-  private boolean wasStoppedByOperator(String name, Uid uid) {
+  private boolean wasStoppedAsPlanned(String name, Uid uid) {
     return running(name, uid).isEmpty()
-        && (isHibernating() || targets(name).anyMatch(uid::equals))
+        && (isHibernating() || targets(name).anyMatch(uid::equals) || wasEvicted(name, uid))
         && !isOnLostNode(name, uid);
+  }
+
+  private boolean wasEvicted(String name, Uid uid) {
+    return observed
+        .pod(name)
+        .filter(pod -> pod.uid().equals(uid) && pod.readiness().evicted())
+        .isPresent();
   }
 
   /** Deleting such a pod stops nothing, because no kubelet acts on it. */

@@ -82,7 +82,7 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
       return String.valueOf(after.observedGeneration());
     }
     // The deadline is the same in a stale and a current status.
-    return ChangeProblems.overdueAt(before, before.operatorState())
+    return PlannedChange.overdueAt(before)
         .filter(_ -> problem.reason() == Reason.DISRUPTION_OVERDUE)
         .map(Instant::toString)
         .orElse(EventFactory.lastStatusWrite(before));

@@ -37,7 +37,9 @@ final class ProblemFinder {
       ReplicaPlacement placement,
       ClusterStatus next) {
     List<Problem> all = new ArrayList<>(pods);
-    all.addAll(DataProblems.of(input, pods));
+    PlannedChange planned = new PlannedChange(input, pods, next.migration());
+    planned.problem().ifPresent(all::add);
+    all.addAll(DataProblems.of(input, pods, planned));
     all.addAll(CapacityProblems.of(health.namespaces()));
     all.addAll(FeatureProblems.of(input));
     all.addAll(notes(input, health));
@@ -52,7 +54,7 @@ final class ProblemFinder {
 
     Optional<Problem> blocked = ChangeProblems.blocked(input);
     blocked.or(() -> ChangeProblems.refusedDrains(input, next)).ifPresent(all::add);
-    ChangeProblems.overdue(input, blocked, next.phaseReason()).ifPresent(all::add);
+    ChangeProblems.overdue(input, planned, blocked, next.phaseReason()).ifPresent(all::add);
     ChangeProblems.failure(input).ifPresent(all::add);
     DynamicConfigProblems.of(input).ifPresent(all::add);
     input

@@ -239,7 +239,7 @@ public record StatusCalculator(String operatorVersion) {
                         .flatMap(ObservedPod::creationTime)
                         .stream())
             .map(created -> created.plus(PendingPods.NORMAL_WAIT));
-    return Stream.concat(pods, ChangeProblems.overdueAt(status, status.operatorState()).stream())
+    return Stream.concat(pods, PlannedChange.overdueAt(status).stream())
         .filter(input.now()::isBefore)
         .min(Instant::compareTo);
   }

@@ -51,6 +51,7 @@ class MonitoringPolicyTest {
           "aerospike_namespace_data_used_pct",
           "aerospike_node_stats_cluster_size",
           "acko_next_reconcile_timestamp_seconds",
+          "acko_cluster_problem",
           "acko_circuit_breaker_active");
 
   private static TestCluster world(String desired, ObjectLookup found) {

@@ -427,7 +427,7 @@ class AllConditionsTest {
 
   private static TestCluster lost(TestCluster cluster, String pod) {
     cluster.pod(pod).server(ServerContainerState.RUNNING);
-    LostNode loss = new LostNode(new Uid("uid-" + pod), TestCluster.KEY, Clusters.NOON);
+    LostNode loss = new LostNode(new Uid("uid-" + pod), TestCluster.KEY, Clusters.NOON, false);
     return cluster.operatorState(
         cluster.operatorState().withDisruption(state -> state.withLostNodes(Map.of(pod, loss))));
   }

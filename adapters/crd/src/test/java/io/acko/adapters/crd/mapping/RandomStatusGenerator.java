@@ -161,7 +161,11 @@ final class RandomStatusGenerator {
 
   private PersistedOperatorState operatorState() {
     TreeMap<String, LostNode> lost = new TreeMap<>();
-    some(this::text).forEach(name -> lost.put(name, new LostNode(new Uid(text()), text(), time())));
+    some(this::text)
+        .forEach(
+            name ->
+                lost.put(
+                    name, new LostNode(new Uid(text()), text(), time(), random.nextBoolean())));
     return new PersistedOperatorState(
         new DisruptionState(
             maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),

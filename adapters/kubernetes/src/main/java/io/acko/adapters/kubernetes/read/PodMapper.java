@@ -123,7 +123,11 @@ public final class PodMapper {
             .flatMap(condition -> time(condition.getLastTransitionTime())),
         isGated(pod) || gate.isPresent(),
         condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent(),
-        gate.equals(Optional.of(ObjectNames.GATE_OPEN)));
+        gate.equals(Optional.of(ObjectNames.GATE_OPEN)),
+        condition(pod, "DisruptionTarget")
+            .filter(PodMapper::isTrue)
+            .filter(target -> "EvictionByEvictionAPI".equals(target.getReason()))
+            .isPresent());
   }
 
   private static boolean hasAddressVolume(Pod pod) {

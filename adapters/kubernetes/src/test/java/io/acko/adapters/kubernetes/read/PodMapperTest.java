@@ -87,7 +87,7 @@ class PodMapperTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty()),
-                new ObservedPod.Readiness(true, Optional.empty(), false, true, false),
+                new ObservedPod.Readiness(true, Optional.empty(), false, true, false, false),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty()));

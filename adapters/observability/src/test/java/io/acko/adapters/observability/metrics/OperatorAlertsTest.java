@@ -236,6 +236,15 @@ class OperatorAlertsTest {
   }
 
   @Test
+  void longPlannedRestartFiresNoAlert() throws IOException, InterruptedException {
+    ScrapeRecording restart =
+        new ScrapeRecording()
+            .with("acko_cluster_ready_pods" + DEMO, during(2, 3))
+            .withProblem(Reason.PLANNED_CHANGE, during(1, Double.NaN));
+    after(LONG).expectNoAlert().verify(restart);
+  }
+
+  @Test
   void openBreakerSuppressesTheSplitAlert() throws IOException, InterruptedException {
     ScrapeRecording open =
         new ScrapeRecording()

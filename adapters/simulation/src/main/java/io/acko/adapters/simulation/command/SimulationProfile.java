@@ -24,6 +24,8 @@ public enum SimulationProfile {
   BACKUPS,
   /** A fixed sequence of changes without faults. */
   BASIC,
+  /** Upgrades, scaling, drains and canaries without faults. None may raise an alarm. */
+  ROUTINE,
   /** The mix of profiles that the build runs. */
   MIXED;
 
@@ -37,6 +39,7 @@ public enum SimulationProfile {
       case SPEC_FUZZ -> Scenario.specFuzz(seed);
       case REVERTS -> Scenario.of(Scenario.Profile.REVERTS, seed);
       case BACKUPS -> Scenario.of(Scenario.Profile.BACKUPS, seed);
+      case ROUTINE -> Scenario.of(Scenario.Profile.ROUTINE, seed);
       case BASIC -> Scenario.basic(seed);
       case MIXED -> ProfileMix.of(seed);
     };

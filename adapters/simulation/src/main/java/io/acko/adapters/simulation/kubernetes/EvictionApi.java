@@ -27,9 +27,15 @@ public final class EvictionApi {
     }
     boolean isProtected =
         budgets.stream().anyMatch(budget -> protects(budget, store.get(key).orElseThrow()));
-    return isProtected
-        ? Rejected.because(429, PROTECTED, key + " is protected by a PDB")
-        : store.delete(by, key, expected);
+    if (isProtected) {
+      return Rejected.because(429, PROTECTED, key + " is protected by a PDB");
+    }
+    Optional<StoredObject> pod = store.get(key).filter(expected::isMetBy);
+    if (pod.isEmpty() || pod.get().terminating()) {
+      return store.delete(by, key, expected);
+    }
+    store.updateStatus(StoreWriter.KUBELET, key, expected, pod.get().pod().withEviction());
+    return store.delete(by, key, WriteCondition.ANY);
   }
 
   /**

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  * @param volumesInitialized whether the volume init container has succeeded
  * @param configFiles the ConfigMap data that the init container copied
  * @param refillReport the termination message of the init container for a refill
+ * @param evicted whether the eviction API has set the condition DisruptionTarget
  */
 public record PodState(
     String node,
@@ -35,7 +36,8 @@ public record PodState(
     boolean nodeUnreachable,
     boolean volumesInitialized,
     JsonObject configFiles,
-    Optional<String> refillReport)
+    Optional<String> refillReport,
+    boolean evicted)
     implements ObjectStatus {
   /** The waiting reason of a container whose image cannot be pulled. */
   public static final String PULL_FAILED = "ImagePullBackOff";
@@ -70,7 +72,8 @@ public record PodState(
         false,
         false,
         JsonObject.EMPTY,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   PodState boundTo(String chosen) {
@@ -143,6 +146,10 @@ public record PodState(
     return with(next -> next.refillReport = Optional.of(report));
   }
 
+  PodState withEviction() {
+    return with(next -> next.evicted = true);
+  }
+
   PodState withVolumesPrepared() {
     return with(next -> next.volumesInitialized = true);
   }
@@ -178,6 +185,7 @@ public record PodState(
     boolean volumesInitialized = volumesInitialized();
     JsonObject configFiles = configFiles();
     Optional<String> refillReport = refillReport();
+    boolean evicted = evicted();
 
     PodState build() {
       return new PodState(
@@ -193,7 +201,8 @@ public record PodState(
           nodeUnreachable,
           volumesInitialized,
           configFiles,
-          refillReport);
+          refillReport,
+          evicted);
     }
   }
 }

@@ -74,7 +74,8 @@ final class StoredPodMapper {
             isGated(pod),
             state.gateOpen(),
             pod.annotation(ObjectNames.READINESS_GATE_STATE)
-                .equals(Optional.of(ObjectNames.GATE_OPEN))),
+                .equals(Optional.of(ObjectNames.GATE_OPEN)),
+            state.evicted()),
         pod.annotation(ObjectNames.VOLUME_INIT_ID)
             .map(
                 mark ->

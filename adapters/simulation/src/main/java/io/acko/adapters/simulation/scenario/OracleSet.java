@@ -23,6 +23,7 @@ import io.acko.adapters.simulation.oracle.LastReplicaOracle;
 import io.acko.adapters.simulation.oracle.MetadataOracle;
 import io.acko.adapters.simulation.oracle.NoDisruptionOnUnknownOracle;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
+import io.acko.adapters.simulation.oracle.NoFalseAlarmOracle;
 import io.acko.adapters.simulation.oracle.OneDisruptionOracle;
 import io.acko.adapters.simulation.oracle.Oracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
@@ -153,6 +154,11 @@ final class OracleSet {
             client,
             exemptions,
             violations));
+  }
+
+  /** Adds the oracle for a run without faults. */
+  NoFalseAlarmOracle checkAlarms(SimulationEnvironment env) {
+    return add(env, new NoFalseAlarmOracle(violations));
   }
 
   /** Adds the oracle for a client that deletes records. */

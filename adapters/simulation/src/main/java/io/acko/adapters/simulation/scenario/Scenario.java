@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.InjectedBug;
@@ -99,6 +100,9 @@ public record Scenario(
       case CHAOS -> chaos(seed);
       case DELETES -> deletes(seed);
       case SPEC_FUZZ -> specFuzz(seed);
+      case ROUTINE ->
+          new Scenario(seed, profile, Optional.of(CrashPlan.NEVER))
+              .withServers(RoutineWorkload.servers(new Seed(seed)));
       case REVERTS, BACKUPS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
       case ROLL,
           ROLL_WITH_PVCS,
@@ -168,6 +172,16 @@ public record Scenario(
         seed, profile, choices, crashes, lostResponse, injectedBug, servers, setupHook, other);
   }
 
+  /** Returns whether only the user acts, and nothing fails. */
+  boolean isFaultFree() {
+    boolean injectsFaults =
+        switch (profile) {
+          case SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY, REVERTS, DELETES, BACKUPS -> true;
+          default -> false;
+        };
+    return !injectsFaults && lostResponse == 0 && crashes.equals(Optional.of(CrashPlan.NEVER));
+  }
+
   /** The workload and faults of a run. */
   public enum Profile {
     /** A fixed sequence of changes without faults. */
@@ -188,6 +202,8 @@ public record Scenario(
     DELETES,
     /** Scheduled backups and restores through disasters. */
     BACKUPS,
+    /** Upgrades, scaling, drains and canaries without faults, with migrations of up to an hour. */
+    ROUTINE,
     /** An image change. This and the following profiles make one change, without faults. */
     ROLL,
     ROLL_WITH_PVCS,

@@ -91,7 +91,7 @@ public final class SimulatedUser {
     annotate(FORCE, "true");
   }
 
-  private void annotate(String name, String value) {
+  void annotate(String name, String value) {
     edit(
         whole -> {
           JsonObject metadata = whole.map("metadata");

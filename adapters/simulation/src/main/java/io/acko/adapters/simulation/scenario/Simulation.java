@@ -8,9 +8,11 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.adapters.simulation.oracle.DurabilityOracle;
+import io.acko.adapters.simulation.oracle.NoFalseAlarmOracle;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +98,7 @@ public final class Simulation implements OperatorListener {
     load.beginWhenReady();
     StatusFollower user = new StatusFollower(env);
     user.runInfoCommands();
+    checkAlarms();
     runWorkload(load);
     user.deleteStalePvcs();
     user.decideScaleDowns(load::hasLostWrites);
@@ -126,12 +129,24 @@ public final class Simulation implements OperatorListener {
     return outcome();
   }
 
+  private void checkAlarms() {
+    if (!scenario.isFaultFree()) {
+      return;
+    }
+    NoFalseAlarmOracle alarms = oracles.checkAlarms(env);
+    if (scenario.profile() == Profile.BASIC
+        || scenario.profile() == Profile.INVALID_SPEC_REVERTED) {
+      alarms.expect(Reason.PERMANENT_ERROR.text());
+    }
+  }
+
   private void runWorkload(HistoryLoad load) {
     switch (scenario.profile()) {
       case BACKUPS -> throw new IllegalStateException("backups have their own client");
       case BASIC -> BasicWorkload.run(env);
       case SWARM, CHAOS -> SwarmWorkload.run(env, scenario, load);
       case SHORT -> SwarmWorkload.runShort(env, scenario, load);
+      case ROUTINE -> RoutineWorkload.run(env, load, oracles);
       case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
       case REVERTS -> RevertWorkload.run(env, load);
       case DELETES -> {
@@ -163,7 +178,8 @@ public final class Simulation implements OperatorListener {
   private boolean isBrief() {
     return scenario.profile() == Profile.SHORT
         || scenario.profile() == Profile.REVERTS
-        || scenario.profile() == Profile.DELETES;
+        || scenario.profile() == Profile.DELETES
+        || scenario.profile() == Profile.ROUTINE;
   }
 
   /** Waits for the next reconcile outside a backoff, so that the status is up to date. */

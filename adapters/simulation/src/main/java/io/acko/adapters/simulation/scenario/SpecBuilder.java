@@ -43,6 +43,7 @@ public final class SpecBuilder {
   private int rackInEmptyZone;
   private int maxIgnorablePods;
   private boolean refill;
+  private boolean canary;
   private boolean expiration;
   private boolean byGeneration;
   private boolean preflight = true;
@@ -179,6 +180,11 @@ public final class SpecBuilder {
 
   public SpecBuilder hibernated(boolean on) {
     hibernated = on;
+    return this;
+  }
+
+  SpecBuilder canary(boolean on) {
+    canary = on;
     return this;
   }
 
@@ -393,6 +399,9 @@ public final class SpecBuilder {
             "lifecycle",
             JsonObject.build()
                 .put("hibernated", Optional.of(JsonValue.of(true)).filter(_ -> hibernated))
+                .put(
+                    "canary",
+                    canary ? Optional.of(JsonValue.of(true)) : Optional.<JsonValue>empty())
                 .putText("replaceLostPodsAfter", replaceLostPodsAfter)
                 .putText(
                     "onPlannedRestart",

@@ -54,9 +54,7 @@ class DrainTest {
     assertThat(truth(ConditionType.MIGRATION_COMPLETE)).isNotEqualTo(Status.TRUE);
 
     assertThat(evicted("demo-0-3")).as("all pods are ready but still migrating").isFalse();
-    assertThat(truth(ConditionType.DATA_AT_RISK))
-        .as("a deletion would risk data")
-        .isEqualTo(Status.TRUE);
+    assertThat(condition(ConditionType.DATA_AT_RISK)).as("an allowed drain is routine").isEmpty();
 
     await("eviction allowed", () -> evicted("demo-0-3"));
     assertThat(condition(ConditionType.DATA_AT_RISK)).as("at that moment").isEmpty();

@@ -62,6 +62,11 @@ final class PodStatusSerializer {
     if (state.gateOpen() || state.nodeUnreachable()) {
       conditions.add(condition(ObjectNames.READINESS_GATE, true, Optional.empty()));
     }
+    if (state.evicted()) {
+      conditions.add(
+          condition("DisruptionTarget", true, Optional.empty())
+              .with("reason", JsonValue.of("EvictionByEvictionAPI")));
+    }
     return conditions;
   }
 

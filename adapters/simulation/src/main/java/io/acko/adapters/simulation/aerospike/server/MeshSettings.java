@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.MigrationRate;
+import java.time.Duration;
 
 /**
  * The size and speed of the Aerospike simulation.
@@ -35,6 +36,14 @@ public record MeshSettings(int partitions, ClusteringTimings timings, MigrationR
   public static MeshSettings slow() {
     return new MeshSettings(
         FEW_PARTITIONS, new ClusteringTimings(true), new MigrationRate(10_000_000, 0));
+  }
+
+  /** Returns settings in which one node needs this long to send all partitions. */
+  public static MeshSettings migratingIn(Duration time) {
+    return new MeshSettings(
+        FEW_PARTITIONS,
+        new ClusteringTimings(true),
+        new MigrationRate(time.toNanos() / 1_000 / FEW_PARTITIONS, 0));
   }
 
   /** Returns settings without delays. */

@@ -1,0 +1,136 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether the pods that are away or starting do so as planned. Such work raises no alarm,
+ * however long it takes, while it makes progress.
+ */
+final class PlannedChange {
+  /** After this long without progress, a change is overdue. No safety check is skipped. */
+  static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
+
+  /** A server opens no port during its cold start, so its progress cannot be observed. */
+  private static final Duration LONGEST_COLD_START = Duration.ofHours(4);
+
+  private final StatusInput input;
+  private final List<Problem> podProblems;
+  private final Optional<MigrationStatus> migration;
+  private final DisruptionState state;
+
+  PlannedChange(StatusInput input, List<Problem> podProblems, Optional<MigrationStatus> migration) {
+    this.input = input;
+    this.podProblems = podProblems;
+    this.migration = migration;
+    this.state = input.operatorState().disruption();
+  }
+
+  /** Returns whether every node that has left was meant to, and no server has failed since. */
+  boolean explainsAllAbsences() {
+    return state.lostNodes().keySet().stream().allMatch(state::hasLeftAsPlanned)
+        && input.observed().pods().stream().noneMatch(PlannedChange::hasFailed);
+  }
+
+  /** Returns whether the absences are planned, and the pods are returning without a person. */
+  boolean isOnTrack() {
+    return explainsAllAbsences()
+        && podProblems.stream().noneMatch(this::delaysReturn)
+        && !isOverdue(ClusterStatus.NONE);
+  }
+
+  /** Names the pods of a change that is on track. */
+  Optional<Problem> problem() {
+    List<String> steps = new ArrayList<>();
+    state.lostNodes().keySet().forEach(pod -> steps.add(pod + " " + departure(pod)));
+    input.observed().pods().stream()
+        .filter(this::isBeingAdded)
+        .forEach(pod -> steps.add(pod.name() + " is being added"));
+    if (steps.isEmpty() || !isOnTrack() || podProblems.stream().anyMatch(Problem::needsPerson)) {
+      return Optional.empty();
+    }
+    return Optional.of(new Problem(Reason.PLANNED_CHANGE, String.join(", ", steps)));
+  }
+
+  /** Returns whether an open disruption, or the wait in this status, has stopped progressing. */
+  boolean isOverdue(ClusterStatus waiting) {
+    return overdueAt(waiting, state, migration)
+            .filter(time -> !input.now().isBefore(time))
+            .isPresent()
+        && input.observed().pods().stream().noneMatch(this::isInColdStart);
+  }
+
+  /** Returns when the wait or the oldest open disruption of a status becomes overdue. */
+  static Optional<Instant> overdueAt(ClusterStatus status) {
+    return overdueAt(status, status.operatorState().disruption(), status.migration());
+  }
+
+  private static Optional<Instant> overdueAt(
+      ClusterStatus waiting, DisruptionState state, Optional<MigrationStatus> migration) {
+    List<Instant> starts = new ArrayList<>();
+    if (waiting.problem(Category.EXPECTED_WAIT).isEmpty()) {
+      waiting
+          .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+          .ifPresent(wait -> starts.add(wait.lastTransitionTime()));
+    }
+    state.journal().active().forEach(entry -> starts.add(entry.startTime()));
+    state.lostNodes().values().stream()
+        .filter(LostNode::evicted)
+        .forEach(node -> starts.add(node.since()));
+    if (starts.isEmpty()) {
+      return Optional.empty();
+    }
+    Instant start = Collections.min(starts);
+    Instant lastProgress =
+        migration.map(MigrationStatus::lastChecked).filter(start::isBefore).orElse(start);
+    return Optional.of(lastProgress.plus(OVERDUE_AFTER));
+  }
+
+  private boolean delaysReturn(Problem problem) {
+    return problem.needsPerson() && state.lostNodes().containsKey(problem.subject());
+  }
+
+  private String departure(String pod) {
+    if (state.journal().restarts(pod)) {
+      return "is being restarted";
+    }
+    return state.journal().scaleDown().isPresent() ? "is being removed" : "was evicted";
+  }
+
+  private boolean isBeingAdded(ObservedPod pod) {
+    return state.lastStable().filter(stable -> !stable.pods().containsKey(pod.name())).isPresent()
+        && (pod.isServerReady() || isYoungerThan(OVERDUE_AFTER, pod));
+  }
+
+  private boolean isInColdStart(ObservedPod pod) {
+    return pod.server() == ServerContainerState.RUNNING
+        && !pod.terminating()
+        && pod.problem().isEmpty()
+        && state.hasLeftAsPlanned(pod.name())
+        && isYoungerThan(LONGEST_COLD_START, pod);
+  }
+
+  private boolean isYoungerThan(Duration age, ObservedPod pod) {
+    return pod.creationTime().filter(time -> input.now().isBefore(time.plus(age))).isPresent();
+  }
+
+  /** A server that fails after its planned restart loses the writes that it had not flushed. */
+  private static boolean hasFailed(ObservedPod pod) {
+    return pod.server() == ServerContainerState.UNKNOWN
+        || (pod.server() == ServerContainerState.ENDED && !pod.terminating());
+  }
+}
