@@ -1926,7 +1926,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                       startupProbe:
                         description: "Timing of the startup probe. By default, a start\
-                          \ may take an hour."
+                          \ has no time limit."
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
@@ -6199,6 +6199,10 @@ spec:
                               description: "Cluster key before the Aerospike node\
                                 \ left."
                               type: "string"
+                            evicted:
+                              description: "True if the pod left by an eviction that\
+                                \ the PDB allowed."
+                              type: "boolean"
                             podUID:
                               description: "UID of the Aerospike node's pod."
                               type: "string"
