@@ -50,23 +50,28 @@ public final class ServerProbes {
    *
    * <p>The request is an empty security message, which a service thread answers itself. An info
    * request could wait in the info queue while clients are served. Closing the connection, as the
-   * server does at {@code proto-fd-max}, is an answer too. A probe that cannot start a process or
-   * open a socket knows nothing, and passes.
+   * server does at {@code proto-fd-max}, is an answer too. A probe that cannot find the server,
+   * start a process or open a socket knows nothing, and passes.
    */
   private static final String LIVENESS =
       """
       if [[ $0 == liveness ]]; then
         trap 'exit 0' EXIT
-        timeout $((($2 + 1) / 2)) bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" || exit
+        exec 4< <(exec 2>/dev/null
+          timeout $((($2 + 1) / 2)) bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" || exit
           printf "\\2\\2\\0\\0\\0\\0\\0\\20%016d" 0 >&3
           read -r -n 1 <&3' "$1"
-        (($? == 124)) || exit
+          echo $?)
+        read -r -t "$(($2 / 4)).5" <&4 && exit
+        # The request stays open, because a server that has just caught up is idle too.
         for _ in 1 2 3; do
           for process in /proc/[0-9]*; do
-            read -r name < "$process/comm" && [[ $name == asd ]] || continue
+            read -r name < "$process/comm" && [[ $name == asd* ]] || continue
+            found=1
             grep -q ') [RD] ' "$process"/task/*/stat && exit
           done
         done 2>/dev/null
+        [[ $found ]] && read -r status <&4 && ((status == 124)) || exit
         trap - EXIT
         echo "the server does not respond, and waits for neither a CPU nor a disk"
         exit 1

@@ -111,13 +111,13 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
   }
 
   @ParameterizedTest
-  @CsvSource({"S,false", "T,false", "R,true", "D,true"})
-  void silentServerIsAliveWhileAThreadWaitsForCpuOrDisk(String state, boolean alive)
+  @CsvSource({"asd,S,false", "asd,T,false", "asd,R,true", "asd,D,true", "unknown,S,true"})
+  void silentServerIsAliveWhileAThreadWaitsForCpuOrDisk(String program, String state, boolean alive)
       throws Exception {
     Files.writeString(
         Files.createDirectories(folder.resolve("proc/7/task/8")).resolve("stat"),
         "8 (asd) " + state + " 1\n");
-    Files.writeString(folder.resolve("proc/7/comm"), "asd\n");
+    Files.writeString(folder.resolve("proc/7/comm"), program + "\n");
     try (ServerSocket silent = new ServerSocket(0)) {
       ProbeScripts pod =
           new ProbeScripts(
