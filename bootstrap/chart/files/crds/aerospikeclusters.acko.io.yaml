@@ -24,6 +24,7 @@ spec:
       type: "string"
     - jsonPath: ".status.phase"
       name: "Phase"
+      priority: 1
       type: "string"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
@@ -5939,6 +5940,32 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
+              copies:
+                additionalProperties:
+                  properties:
+                    complete:
+                      description: "Complete copies of the worst partition on running\
+                        \ servers. Absent if unknown."
+                      format: "int32"
+                      type: "integer"
+                    medium:
+                      description: "Memory, Persistent (on PVCs) or Ephemeral (on\
+                        \ storage that a restart may lose)."
+                      type: "string"
+                    soleHolders:
+                      description: "Pods that have the only complete copy of a partition,\
+                        \ and must not be stopped."
+                      items:
+                        type: "string"
+                      type: "array"
+                    unknown:
+                      description: "Why the copies cannot be counted. No pod should\
+                        \ be stopped then."
+                      type: "string"
+                  type: "object"
+                description: "Complete copies of each Aerospike namespace, by name.\
+                  \ Absent before the cluster was first stable, and during hibernation."
+                type: "object"
               endpoints:
                 description: "Accepted for compatibility with ACKO; this operator\
                   \ does not set it. See pods.accessEndpoints."

@@ -40,10 +40,7 @@ class DecisionsTest {
           BreakerClosedState.class,
           "message");
 
-  /**
-   * Besides the types themselves, only the code that composes the status of a cluster or a backup
-   * is exempt.
-   */
+  /** The code that composes a status has to quote messages. {@link #compareNoMessage} covers it. */
   static ArchRule readNoConditionOrMessage(Layout layout) {
     return noClasses()
         .that()
@@ -56,6 +53,30 @@ class DecisionsTest {
         .accessTargetWhere(
             DescribedPredicate.describe(
                 "it is a condition or a message", DecisionsTest::isForDisplay));
+  }
+
+  /** No package is exempt: code that quotes a message must not search or compare text. */
+  static ArchRule compareNoMessage(Layout layout) {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(layout.domain(), layout.application())
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe("it compares a message", DecisionsTest::comparesMessage));
+  }
+
+  /** Names are strings too, so {@code equals} counts only on a line that reads a message. */
+  private static boolean comparesMessage(JavaAccess<?> access) {
+    if (!access.getTargetOwner().isEquivalentTo(String.class)) {
+      return false;
+    }
+    if (access.getName().equals("equals")) {
+      return access.getOrigin().getMethodCallsFromSelf().stream()
+          .anyMatch(call -> isForDisplay(call) && call.getLineNumber() == access.getLineNumber());
+    }
+    return access.getName().matches("contains|startsWith|endsWith|matches|indexOf")
+        && access.getOriginOwner().getAccessesFromSelf().stream()
+            .anyMatch(DecisionsTest::isForDisplay);
   }
 
   private static boolean isForDisplay(JavaAccess<?> access) {
@@ -71,6 +92,14 @@ class DecisionsTest {
     RuleCheck rule = RuleCheck.of(DecisionsTest::readNoConditionOrMessage);
     rule.holds();
     rule.isBrokenBy("decisions", "ReadsTheReport.isReady", "ReadsTheReport.message");
+    rule.failsWithoutClasses();
+  }
+
+  @Test
+  void theReportComparesReasonsInsteadOfText() {
+    RuleCheck rule = RuleCheck.of(DecisionsTest::compareNoMessage);
+    rule.holds();
+    rule.isBrokenBy("decisions", "ReadsTheReport.mentions", "ReadsTheReport.hasUsualAction");
     rule.failsWithoutClasses();
   }
 }

@@ -118,6 +118,11 @@ class EditClusterTest {
     private final List<WritePrecondition> seen = new ArrayList<>();
 
     @Override
+    public Reading<List<JsonObject>> list(Optional<String> namespace) {
+      return new Reading.Known<>(stored.stream().toList());
+    }
+
+    @Override
     public ReadResult<JsonObject> stored(ClusterKey key) {
       return blind ? new ReadResult.Unknown<>("no answer") : ReadResult.of(stored);
     }

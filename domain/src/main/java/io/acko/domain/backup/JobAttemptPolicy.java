@@ -508,8 +508,8 @@ final class JobAttemptPolicy {
     return new BackupWrite.RecordEvent(new ClusterEvent(severity, reason, message, dedupKey));
   }
 
-  private static String withoutPeriod(String message) {
-    return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
+  private static String withoutPeriod(String text) {
+    return text.replaceFirst("\\.$", "");
   }
 
   private static boolean hasEnded(JsonObject pod) {

@@ -60,6 +60,10 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
               + "|best-practices|can't connect to"
               + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
 
+  /** After the cause, the scheduler appends what else it has tried in vain. */
+  private static final Pattern SCHEDULER_ATTEMPTS =
+      Pattern.compile("\\. (no new claims to deallocate|preemption:).*");
+
   /** The exit code after SIGKILL. */
   private static final int KILLED = 137;
 
@@ -70,7 +74,10 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
 
   /** A problem of the whole pod, such as {@code Unschedulable} or {@code Evicted}. */
   public static PodProblem ofPod(String reason, String message) {
-    return new PodProblem(FailureReason.POD_NOT_STARTED, "", line(reason, "", message));
+    return new PodProblem(
+        FailureReason.POD_NOT_STARTED,
+        "",
+        line(reason, "", SCHEDULER_ATTEMPTS.matcher(message).replaceFirst("")));
   }
 
   /** The problem of a pod that has IP addresses, but none that Community Edition can use. */

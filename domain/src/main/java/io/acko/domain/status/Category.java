@@ -12,7 +12,8 @@ public enum Category {
   DATA_UNAVAILABLE(CRITICAL, ConditionType.DATA_AT_RISK),
   FOREIGN_NODE(CRITICAL, ConditionType.DATA_AT_RISK),
   STOP_WRITES(CRITICAL, ConditionType.STOP_WRITES, "StopWrites", "StopWritesEnded"),
-  BREAKER_OPEN(CRITICAL, ConditionType.STALLED),
+  /** A spec that is not applied harms neither data nor clients. */
+  BREAKER_OPEN(WARNING, ConditionType.STALLED),
   BOOTSTRAP(CRITICAL, ConditionType.STALLED),
   NODE(WARNING, ConditionType.DEGRADED),
   /** A change waits for a decision of the user. */

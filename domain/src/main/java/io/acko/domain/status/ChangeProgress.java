@@ -10,7 +10,8 @@ import java.util.Optional;
  * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
  *
  * @param completedPods the pods that were restarted, added or removed, migrations included
- * @param currentPod the number of the pod in progress, from 1; of several, the highest
+ * @param currentPod the number of the pod in progress, from 1; of several, the highest. It equals
+ *     {@code completedPods} while a canary awaits approval
  * @param totalPods zero if partitions migrate although no pod is changed, as after a crash
  * @param remainingPartitions empty unless every Aerospike node responded
  * @param timeLeft the rounded estimate; empty if the observations give no basis for one
@@ -50,7 +51,10 @@ public record ChangeProgress(
   public String summary() {
     List<String> parts = new ArrayList<>();
     if (totalPods > 0) {
-      parts.add("pod " + currentPod + " of " + totalPods);
+      parts.add(
+          currentPod == completedPods
+              ? completedPods + " of " + totalPods + " pods done"
+              : "pod " + currentPod + " of " + totalPods);
     }
     remainingPartitions
         .filter(count -> count > 0)

@@ -30,6 +30,8 @@ import java.util.SortedMap;
  * @param progress present while pods are restarted, added or removed, or partitions migrate
  * @param lastBackup the newest completed backup; empty if the cluster has none
  * @param faultTolerance empty unless the cluster is complete and stable
+ * @param copies the complete copies of each namespace; empty before the cluster was first stable,
+ *     and during hibernation
  * @param problems most severe first
  */
 public record ClusterStatus(
@@ -62,7 +64,8 @@ public record ClusterStatus(
     Optional<LastBackup> lastBackup,
     Optional<FaultTolerance> faultTolerance,
     List<Problem> problems,
-    Milestones milestones) {
+    Milestones milestones,
+    SortedMap<String, Copies> copies) {
 
   /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
@@ -75,6 +78,7 @@ public record ClusterStatus(
     restarts = List.copyOf(restarts);
     namespaces = ImmutableSortedMap.copyOf(namespaces);
     problems = List.copyOf(problems);
+    copies = ImmutableSortedMap.copyOf(copies);
   }
 
   /** Returns the most severe problem with this reason. */
@@ -167,7 +171,8 @@ public record ClusterStatus(
         .lastBackup(lastBackup)
         .faultTolerance(faultTolerance)
         .problems(problems)
-        .milestones(milestones);
+        .milestones(milestones)
+        .copies(copies);
   }
 
   /** Builds a {@link ClusterStatus}. Each setter is named after its record component. */
@@ -202,6 +207,7 @@ public record ClusterStatus(
     private Optional<FaultTolerance> faultTolerance = Optional.empty();
     private List<Problem> problems = List.of();
     private Milestones milestones = Milestones.NONE;
+    private SortedMap<String, Copies> copies = Collections.emptySortedMap();
 
     private Builder() {}
 
@@ -355,6 +361,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder copies(SortedMap<String, Copies> value) {
+      copies = value;
+      return this;
+    }
+
     public ClusterStatus build() {
       return new ClusterStatus(
           phase,
@@ -386,7 +397,8 @@ public record ClusterStatus(
           lastBackup,
           faultTolerance,
           problems,
-          milestones);
+          milestones,
+          copies);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.status;
 import io.acko.domain.json.ApiEnum;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +15,24 @@ import java.util.stream.Collectors;
  *
  * @param shown the most severe problem that needs a person, and its cause; empty if there is none
  * @param message their messages, or else what the operator is doing
- * @param data whether data is at risk, in a few words
+ * @param data the harm to data, the complete copies, and the pods that must keep running
  */
 public record Headline(State state, List<Problem> shown, String message, String data) {
+  /** Orders clusters by their state, and then by the harm to data and clients. */
+  public static final Comparator<ClusterStatus> WORST_FIRST =
+      Comparator.comparing((ClusterStatus status) -> of(status).state())
+          .thenComparing(Headline::harm);
+
+  /** With the other columns, a row of {@code kubectl get} then fits a wide terminal. */
+  private static final int COLUMN_WIDTH = 120;
+
+  private enum Harm {
+    DATA_OR_CLIENTS,
+    LAST_COPY,
+    POD_DOWN,
+    NONE
+  }
+
   /** The column {@code STATUS}, most urgent first. */
   public enum State implements ApiEnum {
     FAILED,
@@ -41,15 +57,15 @@ public record Headline(State state, List<Problem> shown, String message, String 
           status.phaseReason(),
           data(status));
     }
-    Problem first = urgent.getFirst();
     Optional<Problem> cause = urgent.stream().filter(Problem::concernsPod).findFirst();
+    Problem first = first(urgent, status);
     List<Problem> shown =
-        cause
-            .filter(_ -> first.is(Category.DATA_LOSS) || first.is(Category.DATA_UNAVAILABLE))
-            .map(pod -> List.of(first, pod))
-            .orElse(List.of(first));
+        cause.isPresent() && (first.is(Category.DATA_LOSS) || first.is(Category.DATA_UNAVAILABLE))
+            ? List.of(first, cause.get())
+            : List.of(first);
     boolean failed =
-        first.severity() == Problem.Severity.CRITICAL || (status.size() == 0 && cause.isPresent());
+        first.severity() == Problem.Severity.CRITICAL
+            || (status.size() == 0 && (cause.isPresent() || first.is(Category.BREAKER_OPEN)));
     return new Headline(
         failed ? State.FAILED : State.DEGRADED,
         shown,
@@ -57,6 +73,41 @@ public record Headline(State state, List<Problem> shown, String message, String 
             .map(problem -> problem.message() + lossTime(problem, status))
             .collect(Collectors.joining(". ")),
         data(status));
+  }
+
+  /** A lost node matters more than a rejected change that has reached no pod. */
+  private static Problem first(List<Problem> urgent, ClusterStatus status) {
+    Problem first = urgent.getFirst();
+    if (first.is(Category.BREAKER_OPEN)
+        && first.subject().isEmpty()
+        && status.problem(Category.MEMBER).isPresent()) {
+      return urgent.stream().filter(Problem::concernsPod).findFirst().orElse(first);
+    }
+    return first;
+  }
+
+  private static Harm harm(ClusterStatus status) {
+    List<Problem> urgent = status.problems().stream().filter(Problem::needsPerson).toList();
+    if (urgent.stream()
+        .anyMatch(
+            problem ->
+                problem.severity() == Problem.Severity.CRITICAL && !data(problem).isEmpty())) {
+      return Harm.DATA_OR_CLIENTS;
+    }
+    boolean redundant =
+        status.copies().values().stream()
+            .allMatch(copies -> copies instanceof Copies.Counted counted && counted.complete() > 1);
+    if (!redundant && !status.operatorState().disruption().lostNodes().isEmpty()) {
+      return Harm.LAST_COPY;
+    }
+    return urgent.stream().anyMatch(Problem::concernsPod) ? Harm.POD_DOWN : Harm.NONE;
+  }
+
+  /** Returns the text for a table. A long one loses its action, and never a part of the cause. */
+  public String brief() {
+    return shown.isEmpty() || text().length() <= COLUMN_WIDTH
+        ? text()
+        : message + "; see acko status";
   }
 
   /** Returns the one thing to do; empty if the cluster needs nobody. */
@@ -75,20 +126,32 @@ public record Headline(State state, List<Problem> shown, String message, String 
    */
   public List<Problem> others(ClusterStatus status) {
     Set<String> subjects =
-        shown.stream().map(Problem::subject).collect(Collectors.toCollection(TreeSet::new));
+        shown.stream()
+            .flatMap(problem -> problem.subjects().stream())
+            .collect(Collectors.toCollection(TreeSet::new));
     List<Problem> others = new ArrayList<>();
     for (Problem problem : status.problems()) {
-      boolean said =
-          message.contains(problem.message())
-              || problem.is(Category.FEWER_REPLICAS)
-              || (problem.is(Category.WAITING) && shown.isEmpty());
-      if (!said
+      if (!covers(problem)
           && (!(problem.concernsPod() || problem.is(Category.CAPACITY))
               || subjects.add(problem.subject()))) {
         others.add(problem);
       }
     }
     return others;
+  }
+
+  private boolean covers(Problem problem) {
+    if (shown.contains(problem) || problem.is(Category.FEWER_REPLICAS)) {
+      return true;
+    }
+    boolean delaysChange =
+        problem.condition() == ConditionType.DISRUPTION_BLOCKED
+            && problem.reason() != Reason.EVICTION_WOULD_LOSE_DATA;
+    if (shown.isEmpty()) {
+      // The message is the reason of the phase.
+      return delaysChange || problem.is(Category.RETRYING) || problem.concernsPod();
+    }
+    return delaysChange && shown.getFirst().reason() == Reason.DISRUPTION_OVERDUE;
   }
 
   /** The message has no time, because that changes until the status is stored. */
@@ -119,18 +182,35 @@ public record Headline(State state, List<Problem> shown, String message, String 
   }
 
   private static String data(ClusterStatus status) {
-    String risks =
-        status.problems().stream()
-            .map(Headline::data)
-            .filter(risk -> !risk.isEmpty())
-            .distinct()
-            .collect(Collectors.joining(", "));
-    if (!risks.isEmpty() || status.isWrittenByAcko()) {
-      return risks;
+    List<String> parts = new ArrayList<>();
+    status.problems().forEach(problem -> parts.add(data(problem)));
+    parts.add(copies(status));
+    if (status.problem(Reason.BACKUP_FAILED).isPresent()) {
+      parts.add(
+          status
+              .lastBackup()
+              .map(last -> "last backup from " + last.startTime().truncatedTo(ChronoUnit.SECONDS))
+              .orElse("no completed backup"));
     }
-    return status.problem(Category.MEMBER).isPresent()
-        ? "replicas may be missing"
-        : "no data loss or missing replica seen";
+    return parts.stream()
+        .filter(part -> !part.isEmpty())
+        .distinct()
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String copies(ClusterStatus status) {
+    if (status.copies().isEmpty()) {
+      return status.phase().equals(Optional.of(ClusterPhase.HIBERNATED))
+          ? "no server runs; the PVCs are kept"
+          : "copies unknown";
+    }
+    List<Copies> distinct = status.copies().values().stream().distinct().toList();
+    if (distinct.size() == 1) {
+      return distinct.getFirst().summary();
+    }
+    return status.copies().entrySet().stream()
+        .map(namespace -> namespace.getKey() + ": " + namespace.getValue().summary())
+        .collect(Collectors.joining(" | "));
   }
 
   private static String data(Problem problem) {
@@ -141,7 +221,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
       case RECORDS_MISSING, SCALE_DOWN_ROLLED_BACK -> "records were missing after a scale-down";
       case FOREIGN_NODE -> "a foreign node may hold records";
       case BOOTSTRAP_FAILED -> "the data is not restored";
-      case NODES_LOST -> "some records may have fewer replicas";
+
       default -> problem.is(Category.STOP_WRITES) ? "writes are rejected" : "";
     };
   }

@@ -25,7 +25,9 @@ public record Problem(
 
   /** How urgently a problem needs a person. */
   public enum Severity implements ApiEnum {
-    /** Records are lost or unavailable, writes are rejected, or the spec cannot be applied. */
+    /**
+     * Records are lost, unavailable or one stopped server from being lost, or writes are rejected.
+     */
     CRITICAL,
     /** The cluster needs a person soon. */
     WARNING,
@@ -64,6 +66,11 @@ public record Problem(
   /** Returns whether the problem says why a pod does not serve. */
   public boolean concernsPod() {
     return is(Category.NODE) || is(Category.POD) || is(Category.MEMBER);
+  }
+
+  /** Returns the names in the subject. A disruption can have several pods. */
+  public List<String> subjects() {
+    return subject.isEmpty() ? List.of() : List.of(subject.split(", ", -1));
   }
 
   public Problem withSeverity(Severity other) {

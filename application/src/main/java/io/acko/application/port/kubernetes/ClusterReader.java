@@ -17,6 +17,9 @@ public interface ClusterReader {
   /** Returns the complete resource, or an unknown result if the request fails. Never throws. */
   ReadResult<JsonObject> stored(ClusterKey key);
 
+  /** Returns the complete resources in one namespace, or in all. Never throws. */
+  Reading<List<JsonObject>> list(Optional<String> namespace);
+
   /** Returns the Events of the cluster with this UID, oldest first. Never throws. */
   Reading<List<Event>> events(ClusterKey key, Uid uid);
 

@@ -49,6 +49,21 @@ public abstract class ClusterReaderContract {
   }
 
   @Test
+  void listsClustersOfOneNamespaceOrOfAll() {
+    ClusterResource cluster = environment().createCluster();
+
+    assertThat(listedUids(Optional.of(cluster.key().namespace()))).contains(cluster.uid().text());
+    assertThat(listedUids(Optional.empty())).contains(cluster.uid().text());
+    assertThat(listedUids(Optional.of("elsewhere"))).isEmpty();
+  }
+
+  private List<String> listedUids(Optional<String> namespace) {
+    return records().list(namespace).known().orElseThrow().stream()
+        .map(object -> object.text("metadata", "uid").orElseThrow())
+        .toList();
+  }
+
+  @Test
   void reportsMissingClusterAsNotFound() {
     String namespace = environment().createCluster().key().namespace();
 

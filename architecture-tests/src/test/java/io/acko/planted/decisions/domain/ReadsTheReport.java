@@ -14,4 +14,12 @@ public record ReadsTheReport(ClusterStatus status) {
   Optional<String> message() {
     return status.problem(Reason.LAST_REPLICA).map(Problem::message);
   }
+
+  boolean mentions(String pod) {
+    return status.phaseReason().contains(pod);
+  }
+
+  boolean hasUsualAction(Problem problem) {
+    return problem.action().equals(problem.reason().action());
+  }
 }

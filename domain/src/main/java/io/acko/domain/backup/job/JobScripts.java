@@ -46,7 +46,7 @@ final class JobScripts {
           *'invalid header field value'*)
             fail StoreAccessDenied "AWS_ACCESS_KEY_ID contains a line break. Create the Secret without it" ;;
           *'no EC2 IMDS role found'*)
-            fail StoreUnavailable "The Job got no credentials for $URL. Set credentialsSecretName, or spec.job.serviceAccountName for workload identity" ;;
+            fail StoreCredentialsMissing "The Job got no credentials for $URL" ;;
           *'certificate signed by unknown authority'*)
             fail StoreAccessDenied "The certificate of $URL is from an unknown CA. Set caSecretName" ;;
           *'failed to parse sindex'*)

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) {
 
   /** The start of the message of a failed preflight. */
-  public static final String FAILED = "Preflight failed, change not applied: ";
+  private static final String FAILED = "Preflight failed, change not applied: ";
 
   /** Returns the preflights that the spec needs, one per distinct pod. The spec must be valid. */
   public static List<Preflight> of(ObservedCluster observed, ComputationCache cache) {

@@ -8,12 +8,14 @@ import io.acko.domain.disruption.FailedSafetyCheck;
 import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -22,6 +24,7 @@ import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Finds why a change cannot start or finish. */
 final class ChangeProblems {
@@ -69,26 +72,32 @@ final class ChangeProblems {
 
   /** Reports recreated pods that fail to start, because the next pod would fail too. */
   private static Optional<Problem> restartFailure(StatusInput input, Disruption disruption) {
-    return input.observed().pods().stream()
-        .filter(pod -> disruption.pods().containsKey(pod.name()) && !pod.terminating())
-        .filter(
-            pod ->
-                !pod.awaitsNode()
-                    || PendingPods.severityOfWait(pod, input.now()) != Problem.Severity.INFO)
-        .flatMap(pod -> pod.problem().map(text -> startFailure(pod, text)).stream())
-        .reduce((first, next) -> first + "; " + next)
-        .map(
-            text ->
-                new Problem(
-                    Reason.RESTART_FAILED,
-                    "No other pod is restarted until this is fixed: " + text));
-  }
-
-  private static String startFailure(ObservedPod pod, String problem) {
-    return pod.name()
-        + " fails to start: "
-        + problem
-        + (pod.awaitsNode() ? "; " + PendingPods.remedy(pod) + ", or revert the change" : "");
+    List<ObservedPod> failed =
+        input.observed().pods().stream()
+            .filter(pod -> disruption.pods().containsKey(pod.name()) && !pod.terminating())
+            .filter(
+                pod ->
+                    !pod.awaitsNode()
+                        || PendingPods.severityOfWait(pod, input.now()) != Problem.Severity.INFO)
+            .filter(pod -> pod.problem().isPresent())
+            .toList();
+    if (failed.isEmpty()) {
+      return Optional.empty();
+    }
+    String causes =
+        failed.stream()
+            .map(pod -> pod.name() + " fails to start: " + pod.problem().orElseThrow())
+            .collect(Collectors.joining("; "));
+    Problem failure =
+        new Problem(
+            Reason.RESTART_FAILED,
+            failed.stream().map(ObservedPod::name).collect(Collectors.joining(", ")),
+            causes + "; no other pod is restarted until this is fixed");
+    ObservedPod first = failed.getFirst();
+    return Optional.of(
+        first.awaitsNode()
+            ? failure.withAction(PendingPods.remedy(first) + ", or revert the change")
+            : failure);
   }
 
   /**
@@ -180,11 +189,12 @@ final class ChangeProblems {
     return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
   }
 
-  /** The failure replaces the wait in the status, but must not hide what a policy advises. */
+  /** A scale-down to one node holds back a corrected spec, so the advice is that of its wait. */
   private static Problem withActionOfWait(StatusInput input, Problem failure) {
     Problem wait = input.firstWait().orElse(failure);
-    return wait.action().equals(wait.reason().action())
-        ? failure
-        : failure.withAction(wait.action());
+    boolean holdsBackSpec =
+        SingleNodeScaleDown.isRequested(input.observed(), input.operatorState())
+            && wait.subjects().stream().anyMatch(RackTopology.of(input.observed())::isSurplus);
+    return holdsBackSpec ? failure.withAction(wait.action()) : failure;
   }
 }

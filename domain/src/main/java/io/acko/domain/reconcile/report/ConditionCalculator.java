@@ -98,9 +98,7 @@ final class ConditionCalculator {
     }
     Headline headline = Headline.of(next);
     String first =
-        headline.shown().isEmpty() || phase.reason().startsWith(headline.message())
-            ? ""
-            : headline.text() + ". ";
+        headline.shown().stream().allMatch(phase::startsWith) ? "" : headline.text() + ". ";
     put(
         ConditionType.READY,
         ready,

@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
@@ -157,12 +158,15 @@ final class FeatureProblems {
   }
 
   private static Problem backupFailure(String name, CircuitBreaker breaker) {
+    Optional<FailureReason> reason = RemediationHints.lastReason(breaker);
+    // The error of a tool can be long and has its cause at the end.
+    String cause = reason.map(one -> one.text() + ": ").orElse("");
     return new Problem(
             Reason.BACKUP_FAILED,
             name,
-            "AerospikeBackup " + name + " has failed: " + breaker.message())
+            "AerospikeBackup " + name + " has failed: " + cause + breaker.message())
         .withAction(
-            RemediationHints.action(breaker).orElse("fix the cause in the message")
+            reason.map(RemediationHints::actionForJob).orElse("fix the cause in the message")
                 + (breaker.opening().isPresent()
                     ? ", then back up again"
                     : "; the operator keeps retrying"));

@@ -15,35 +15,60 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Computes the phase of a cluster and the reason for it. */
-record PhaseCalculator(ClusterPhase phase, String reason) {
+/**
+ * Computes the phase of a cluster and the reason for it.
+ *
+ * @param quoted the problems with whose messages the reason starts
+ */
+record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) {
+  private PhaseCalculator(ClusterPhase phase, String reason) {
+    this(phase, reason, List.of());
+  }
+
   /** A foreign node, missing members and the problems of pods are reported in every phase. */
   static PhaseCalculator of(StatusInput input, ClusterHealth health, List<Problem> podProblems) {
     PhaseCalculator main = compute(input, health);
+    // The check of the cluster size describes a foreign node itself.
     Stream<String> foreignNode =
-        ForeignNodes.detect(input.observed(), input.operatorState(), input.now())
-            .filter(text -> !main.reason.contains(text))
-            .stream();
+        main.quoted.stream().anyMatch(wait -> wait.reason() == Reason.CLUSTER_SIZE_MISMATCH)
+            ? Stream.empty()
+            : ForeignNodes.detect(input.observed(), input.operatorState(), input.now()).stream();
     List<Problem> pods =
-        podProblems.stream().filter(problem -> !main.mentions(problem, health)).toList();
+        podProblems.stream().filter(problem -> !main.mentions(problem, input, health)).toList();
     return new PhaseCalculator(
         main.phase,
         Stream.concat(foreignNode, Stream.of(main.reason, Problem.describe(pods)))
             .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining("; ")));
+            .collect(Collectors.joining("; ")),
+        main.quoted);
   }
 
-  private boolean mentions(Problem problem, ClusterHealth health) {
-    String pod = problem.subject();
-    return problem.is(Category.MEMBER)
-        ? reason.contains(pod)
-            || health.podProblems().stream().anyMatch(cause -> cause.subject().equals(pod))
-        : reason.contains(problem.message().substring((pod + ": ").length()));
+  private boolean mentions(Problem problem, StatusInput input, ClusterHealth health) {
+    if (problem.is(Category.MEMBER)) {
+      return health.podProblems().stream()
+          .anyMatch(cause -> cause.subject().equals(problem.subject()));
+    }
+    // An open breaker and the wait for a lost pod quote the problem of their pod.
+    return startsWith(problem)
+        || quoted.stream()
+            .filter(one -> one.subject().equals(problem.subject()))
+            .anyMatch(
+                one ->
+                    one.is(Category.BREAKER_OPEN)
+                        || ChangeProblems.lostPod(input).filter(one::isSameAs).isPresent());
+  }
+
+  /** Returns whether the reason of the phase starts with this problem. */
+  boolean startsWith(Problem problem) {
+    return quoted.stream().anyMatch(problem::isSameAs)
+        || (phase == ClusterPhase.COMPLETED && problem.is(Category.STOP_WRITES))
+        || (phase == ClusterPhase.ERROR && problem.is(Category.BOOTSTRAP));
   }
 
   /** A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready. */
@@ -87,7 +112,10 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     }
     return switch (input.breaker().state()) {
       case BreakerOpenState open ->
-          new PhaseCalculator(ClusterPhase.BACKOFF_ACTIVE, open.message());
+          new PhaseCalculator(
+              ClusterPhase.BACKOFF_ACTIVE,
+              open.message(),
+              ChangeProblems.failure(input).stream().toList());
       case BreakerHalfOpenState(BreakerOpenState opened) ->
           new PhaseCalculator(
               ClusterPhase.BACKOFF_ACTIVE, "Running a trial reconcile after: " + opened.message());
@@ -105,7 +133,7 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
     Optional<Problem> wait =
         input.retries().problem().or(() -> ChangeProblems.lostPod(input)).or(input::firstWait);
     if (wait.isPresent()) {
-      return new PhaseCalculator(busy, wait.get().message());
+      return new PhaseCalculator(busy, wait.get().message(), List.of(wait.get()));
     }
     if (input.changedObjects()) {
       return new PhaseCalculator(busy, "Applying the desired state");
@@ -117,7 +145,8 @@ record PhaseCalculator(ClusterPhase phase, String reason) {
               + "spec.lifecycle.hibernated to resume.");
     }
     if (!health.podProblems().isEmpty()) {
-      return new PhaseCalculator(busy, Problem.describe(health.podProblems()));
+      return new PhaseCalculator(
+          busy, Problem.describe(health.podProblems()), health.podProblems());
     }
     if (!health.allPodsReady()) {
       boolean onlyMigrating =

@@ -24,8 +24,19 @@ final class PodProblems {
             missing(input, pod, member)
                 .map(problem -> withCause(problem, causes))
                 .ifPresent(all::add));
+    String namespace = input.observed().resource().key().namespace();
+    all.replaceAll(problem -> withCompleteCommands(problem, namespace));
     all.sort(Problem.BY_URGENCY);
     return all;
+  }
+
+  /** The action of a reason cannot name the pod. */
+  private static Problem withCompleteCommands(Problem problem, String namespace) {
+    return problem.withAction(
+        problem
+            .action()
+            .replaceAll(
+                "kubectl (describe pod|logs)", "$0 " + problem.subject() + " -n " + namespace));
   }
 
   private static Problem withCause(Problem member, List<Problem> causes) {

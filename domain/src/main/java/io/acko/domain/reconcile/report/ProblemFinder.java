@@ -6,9 +6,11 @@ import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Copies;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -74,7 +76,38 @@ final class ProblemFinder {
         .unfinishedBootstrap()
         .filter(state -> state.stage() == BootstrapState.Stage.FAILED)
         .ifPresent(state -> all.add(new Problem(Reason.BOOTSTRAP_FAILED, state.message())));
+    if (hasLastCopyWithoutPvc(input, next)) {
+      all.replaceAll(
+          problem ->
+              keepsNodeAway(problem, next)
+                  ? problem.withSeverity(Problem.Severity.CRITICAL)
+                  : problem);
+    }
     return all.stream().sorted(Problem.BY_URGENCY).map(ProblemFinder::shortened).toList();
+  }
+
+  private static boolean hasLastCopyWithoutPvc(StatusInput input, ClusterStatus next) {
+    return next.copies().entrySet().stream()
+        .anyMatch(
+            namespace ->
+                namespace.getValue() instanceof Copies.Counted copies
+                    && copies.complete() == 1
+                    && copies.medium() != Copies.Medium.PERSISTENT
+                    && !input
+                        .inEffect()
+                        .spec()
+                        .lifecycle()
+                        .cacheNamespaces()
+                        .contains(namespace.getKey()));
+  }
+
+  private static boolean keepsNodeAway(Problem problem, ClusterStatus next) {
+    return problem.needsPerson()
+        && (problem.concernsPod()
+            || problem.is(Category.BLOCKED)
+            || problem.is(Category.BREAKER_OPEN))
+        && problem.subjects().stream()
+            .anyMatch(next.operatorState().disruption().lostNodes()::containsKey);
   }
 
   /** Repeats the admission warnings, because the webhook may be disabled. */

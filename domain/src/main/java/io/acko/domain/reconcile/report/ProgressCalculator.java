@@ -125,10 +125,15 @@ final class ProgressCalculator {
     Optional<Sample> migrationStart = migrationStart(last.filter(_ -> finished == 0));
     Optional<Duration> migrationLeft =
         migration.flatMap(now -> migrationStart.flatMap(start -> migrationLeft(start, now)));
+    boolean awaitsApproval =
+        input
+            .firstWait()
+            .filter(wait -> wait.reason() == Reason.AWAITING_CANARY_APPROVAL)
+            .isPresent();
     return Optional.of(
         new ChangeProgress(
             completed,
-            pending.isEmpty() ? 0 : completed + Math.max(1, active.size()),
+            pending.isEmpty() ? 0 : completed + Math.max(awaitsApproval ? 0 : 1, active.size()),
             completed + pending.size(),
             health.migrations(),
             timeLeft(

@@ -5,7 +5,6 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Reason;
 import java.time.Instant;
@@ -21,7 +20,7 @@ public final class RemediationHints {
       String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
     return failure
         + ". "
-        + remedy(failure, reason)
+        + forCluster(reason)
         + " Retries are suspended until "
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
         + "; to retry now, run: "
@@ -34,7 +33,7 @@ public final class RemediationHints {
 
   /** Returns the remedy in the form of a problem's action, which is a clause. */
   static String action(BreakerOpenState open) {
-    return clause(remedy(open.message(), open.reason()));
+    return clause(forCluster(open.reason()));
   }
 
   /**
@@ -42,11 +41,22 @@ public final class RemediationHints {
    * retried.
    */
   static Optional<String> action(CircuitBreaker breaker) {
+    return lastReason(breaker).map(reason -> clause(forCluster(reason)));
+  }
+
+  /**
+   * Returns the reason of the last failure; empty if failures of several reasons are being retried.
+   */
+  static Optional<FailureReason> lastReason(CircuitBreaker breaker) {
     if (breaker.state() instanceof BreakerClosedState closed
         && closed.reportedReasons().size() == 1) {
-      return Optional.of(clause(remedy(closed.message(), closed.reportedReasons().getFirst())));
+      return Optional.of(closed.reportedReasons().getFirst());
     }
-    return breaker.opening().map(RemediationHints::action);
+    return breaker.opening().map(BreakerOpenState::reason);
+  }
+
+  static String actionForJob(FailureReason reason) {
+    return clause(forReason(reason));
   }
 
   private static String clause(String remedy) {
@@ -57,22 +67,16 @@ public final class RemediationHints {
     return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
   }
 
-  private static String remedy(String failure, FailureReason reason) {
-    if (failure.startsWith(Preflight.FAILED)) {
-      return forPreflight(reason);
-    }
-    // An IPv6-only Kubernetes cluster rejects an IPv4 Service before any pod exists.
-    boolean ipv6Only = failure.contains("ipFamilies") && failure.contains("not configured");
-    return forReason(ipv6Only ? FailureReason.NO_IPV4_ADDRESS : reason);
-  }
-
-  /** The preflight pod is deleted when the breaker opens, so the remedy must not refer to it. */
-  private static String forPreflight(FailureReason reason) {
+  /**
+   * Only a preflight pod fails a reconcile for these reasons. It is deleted when the breaker opens,
+   * so the remedy must not refer to it.
+   */
+  private static String forCluster(FailureReason reason) {
     return switch (reason) {
-      case REJECTED_BY_AEROSPIKE, OOM_KILLED -> forReason(reason);
       case IMAGE_PULL_FAILED -> "Check the image name and imagePullSecrets.";
-      default ->
+      case MOUNT_FAILED, CONTAINER_CRASHED, POD_NOT_STARTED ->
           "Correct the spec, or set spec.lifecycle.preflight to false if a database pod would not fail this way.";
+      default -> forReason(reason);
     };
   }
 
@@ -100,7 +104,7 @@ public final class RemediationHints {
           POD_NOT_STARTED,
           POD_NOT_CREATED ->
           sentence(Reason.of(reason.text()).orElseThrow().action());
-      case NO_IPV4_ADDRESS -> "Use an IPv4 or dual-stack Kubernetes cluster.";
+      case NO_IPV4_ADDRESS, IPV4_NOT_CONFIGURED -> "Use an IPv4 or dual-stack Kubernetes cluster.";
       case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
       case STORE_ACCESS_DENIED ->
           "Correct the credentials, the bucket's permissions or the ownership of the volume.";
@@ -114,6 +118,8 @@ public final class RemediationHints {
       case CLUSTER_DELETED ->
           "Delete this resource, or retry it if it is meant for the new cluster of that name.";
       case ALREADY_ACCEPTED -> "Delete this resource; any files of it stay in the store.";
+      case STORE_CREDENTIALS_MISSING ->
+          "Set credentialsSecretName to a Secret with the keys, or spec.job.serviceAccountName for workload identity.";
       case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";
       case CLUSTER_CHANGED -> "If this repeats, find out why Aerospike nodes leave the cluster.";
       case JOB_FAILED -> "Read the Job's log with kubectl logs --all-containers.";

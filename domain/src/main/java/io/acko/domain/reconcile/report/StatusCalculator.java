@@ -70,6 +70,7 @@ public record StatusCalculator(String operatorVersion) {
     ClusterStatus next =
         ClusterStatus.builder()
             .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
+            .copies(CopyCounter.of(input))
             .phase(Optional.of(phase.phase()))
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
@@ -151,6 +152,7 @@ public record StatusCalculator(String operatorVersion) {
                     .phaseReason(first.message())
                     .progress(Optional.empty())
                     .faultTolerance(Optional.empty())
+                    .copies(new TreeMap<>())
                     .problems(Stream.of(first.problem()).filter(Problem::needsPerson).toList())
                     .build())
         .filter(next -> !next.equals(before))

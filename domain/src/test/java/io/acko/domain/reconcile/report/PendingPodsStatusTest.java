@@ -113,12 +113,21 @@ class PendingPodsStatusTest {
   }
 
   @Test
+  void schedulerMessageEndsWithItsCause() {
+    String cause = "0/9 nodes are available: 9 node(s) didn't match Pod's node affinity/selector";
+    String attempts =
+        ". preemption: 0/9 nodes are available: 9 Preemption is not helpful for scheduling.";
+
+    assertThat(PodProblem.ofPod("Unschedulable", cause + attempts).text()).endsWith(cause);
+  }
+
+  @Test
   void rejectedIpv4ServiceIsExplained() {
     String error = "spec.ipFamilies[0]: Invalid value: \"IPv4\": not configured on this cluster";
 
     assertThat(
             RemediationHints.breakerOpen(
-                error, FailureReason.REJECTED_BY_API_SERVER, cluster.now(), Clusters.KEY))
+                error, FailureReason.IPV4_NOT_CONFIGURED, cluster.now(), Clusters.KEY))
         .contains("Use an IPv4 or dual-stack Kubernetes cluster");
   }
 

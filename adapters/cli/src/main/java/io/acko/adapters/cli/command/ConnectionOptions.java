@@ -47,6 +47,10 @@ final class ConnectionOptions {
     return namespace.isEmpty() ? services.namespace() : namespace;
   }
 
+  Optional<String> explicitNamespace() {
+    return namespace.isEmpty() ? Optional.empty() : Optional.of(namespace);
+  }
+
   String namespaceOr(String fallback) {
     return namespace.isEmpty() ? fallback : namespace;
   }

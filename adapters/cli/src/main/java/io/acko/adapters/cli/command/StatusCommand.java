@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.cli.output.ClusterListPrinter;
 import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.cli.output.StatusDocument;
@@ -7,15 +8,29 @@ import io.acko.adapters.cli.output.StatusPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.UsageException;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Prints the problems, the data and the pods of a cluster. */
-@Command(name = "status", description = "Show the problems, the data and the pods of a cluster.")
-public final class StatusCommand extends ClusterCommand {
+@Command(
+    name = "status",
+    description = "Show the problems, the data and the pods of a cluster, or list all clusters.")
+public final class StatusCommand extends CliCommand {
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..1",
+      description =
+          "Name of the AerospikeCluster. Without it, list those of all namespaces, or of -n, the worst first.")
+  private String name = "";
+
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Option(
       names = {"-w", "--watch"},
@@ -34,6 +49,9 @@ public final class StatusCommand extends ClusterCommand {
       throw new UsageException(
           "--watch prints only text; for JSON, use kubectl get asc -w -o json");
     }
+    if (name.isEmpty()) {
+      return list();
+    }
     return new StoredClusterLoader(env, connection, spec.commandLine())
         .read(
             name,
@@ -41,6 +59,27 @@ public final class StatusCommand extends ClusterCommand {
               print(services.report(key, object));
               return watch ? watch(services, key) : 0;
             });
+  }
+
+  private int list() {
+    if (watch) {
+      throw new UsageException("--watch needs the name of a cluster");
+    }
+    try (CliServices services = connection.open(env)) {
+      Reading<List<JsonObject>> clusters = services.reader().list(connection.explicitNamespace());
+      if (clusters instanceof Reading.Unknown<List<JsonObject>>(String why)) {
+        errors().text("", "The clusters cannot be listed: " + why);
+        errors().text("  ", "→ if you may read only some namespaces, name one with -n");
+        return 1;
+      }
+      ClusterListPrinter printer = new ClusterListPrinter(clusters.known().orElseThrow());
+      if (output.isJson()) {
+        out().println(PrettyJson.write(printer.document()));
+      } else {
+        printer.print(writer());
+      }
+      return 0;
+    }
   }
 
   private int watch(CliServices services, ClusterKey key) {

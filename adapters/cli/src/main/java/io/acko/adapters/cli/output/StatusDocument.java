@@ -4,6 +4,7 @@ import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.ClusterEvent;
 import java.util.List;
@@ -16,12 +17,7 @@ public final class StatusDocument {
 
   /** Returns the document. A part that could not be read is named in {@code unknown} instead. */
   public static JsonObject of(ClusterReport report) {
-    JsonObject metadata = report.object().map("metadata");
-    return JsonObject.build()
-        .put("namespace", metadata.get("namespace"))
-        .put("name", metadata.get("name"))
-        .put("generation", metadata.get("generation"))
-        .put("status", report.object().map("status"))
+    return resource(report.object())
         .put("podNodes", report.podNodes().known().map(JsonObject::ofTexts))
         .put("backups", array(report.backups(), StatusDocument::backup))
         .put("events", array(report.events(), StatusDocument::event))
@@ -33,6 +29,15 @@ public final class StatusDocument {
                 .putText("events", report.events().unknownReason())
                 .build())
         .build();
+  }
+
+  static JsonObjectBuilder resource(JsonObject object) {
+    JsonObject metadata = object.map("metadata");
+    return JsonObject.build()
+        .put("namespace", metadata.get("namespace"))
+        .put("name", metadata.get("name"))
+        .put("generation", metadata.get("generation"))
+        .put("status", object.map("status"));
   }
 
   private static JsonObject backup(JsonObject resource) {

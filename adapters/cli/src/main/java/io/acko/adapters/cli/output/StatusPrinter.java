@@ -10,7 +10,10 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Headline;
 import io.acko.domain.status.MigrationStatus;
@@ -22,6 +25,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +40,7 @@ public final class StatusPrinter {
   private static final int HASH_LENGTH = 8;
   private static final int NARROW_COLUMNS = 5;
   private static final int HEADLINE_WIDTH = 88;
+  private static final int LINES_BEFORE_ACTION = 3;
 
   private final JsonObject metadata;
   private final JsonObject stored;
@@ -68,6 +74,7 @@ public final class StatusPrinter {
           "aerospike",
           versions() + nodes() + status.migration().map(this::migration).orElse(""));
     }
+    entry(out, "seed", seed());
     status
         .namespaces()
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
@@ -100,20 +107,20 @@ public final class StatusPrinter {
             "  ",
             namespace() + "/" + name(),
             headline.state().text(),
-            health,
-            headline.data().isEmpty() ? "" : "(" + headline.data() + ")"));
+            health + (status.breaker().opening().isPresent() ? ", breaker open" : ""),
+            "(" + headline.data() + ")"));
     if (headline.shown().isEmpty()) {
       entry(out, "phase", stored.isEmpty() ? phase : phase + ": " + ProgressPrinter.reason(status));
     } else {
-      entry(out, "problem", wide ? headline.message() : withoutMiddle(headline.message()));
-      entry(out, "action", headline.action().orElseThrow());
+      problem(out, headline);
+      // Beside a problem, Completed would read as if that had ended.
+      boolean completed = status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
       entry(
           out,
           "details",
           "acko explain "
               + headline.shown().getFirst().reason().text()
-              + "; the phase is "
-              + phase);
+              + (completed ? "" : "; the phase is " + phase));
     }
     for (Problem problem : headline.others(status)) {
       entry(
@@ -162,14 +169,36 @@ public final class StatusPrinter {
         });
   }
 
-  /** Keeps the action on the first lines. A quoted error has its cause at the end. */
-  private static String withoutMiddle(String text) {
-    List<String> lines = TextWriter.wrap(text, HEADLINE_WIDTH);
-    if (lines.size() <= 3) {
-      return text;
+  /**
+   * Any part of a message may be the cause, so a long one is not shortened but follows the action.
+   */
+  private static void problem(TextWriter out, Headline headline) {
+    String action = headline.action().orElseThrow();
+    if (TextWriter.wrap(headline.message(), HEADLINE_WIDTH).size() > LINES_BEFORE_ACTION) {
+      entry(out, "action", action);
+      entry(out, "problem", headline.message());
+    } else {
+      entry(out, "problem", headline.message());
+      entry(out, "action", action);
     }
-    String end = text.substring(text.length() - HEADLINE_WIDTH);
-    return lines.getFirst() + " [more with -o wide] " + end.substring(end.indexOf(' ') + 1);
+  }
+
+  /**
+   * The port is the one that the pods have now, which a rejected or unfinished edit has not
+   * changed.
+   */
+  private String seed() {
+    String service = new ObjectNames(new ClusterKey(namespace(), name())).headlessService().name();
+    Stream<String> inside =
+        status.pods().values().stream()
+            .map(PodStatus::podPort)
+            .filter(port -> port > 0)
+            .distinct()
+            .map(port -> service + "." + namespace() + ".svc:" + port);
+    return Stream.concat(
+            inside,
+            status.seedsEndpoint().map(address -> address + " from outside Kubernetes").stream())
+        .collect(Collectors.joining(", "));
   }
 
   private String versions() {

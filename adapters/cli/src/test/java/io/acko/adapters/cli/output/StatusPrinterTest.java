@@ -104,18 +104,18 @@ class StatusPrinterTest {
   }
 
   @Test
-  void longErrorLeavesItsCauseAndTheActionOnTheFirstFiveLines() throws InvalidYamlException {
+  void longErrorIsCompleteAndLeavesTheActionOnTheFirstFiveLines() throws InvalidYamlException {
     String yaml =
         "status: {problems: [{reason: BackupFailed, action: check the endpoint, message: %s}]}"
-            .formatted("request failed ".repeat(40) + "refused");
+            .formatted("request failed ".repeat(20) + "refused" + " and retried".repeat(20));
     JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
     String text =
         text(
             new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES, Map.of()),
             false);
 
-    assertThat(String.join(" ", text.lines().limit(5).toList()))
-        .contains("refused", "check the endpoint");
+    assertThat(String.join(" ", text.lines().limit(5).toList())).contains("check the endpoint");
+    assertThat(text).contains("refused");
   }
 
   private static String text(ClusterReport report) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
     priority = 1)
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.health")
 @AdditionalPrinterColumn(name = "Status", jsonPath = ".status.state")
-@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
+@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase", priority = 1)
 @AdditionalPrinterColumn(
     name = "Age",
     type = AdditionalPrinterColumn.Type.DATE,

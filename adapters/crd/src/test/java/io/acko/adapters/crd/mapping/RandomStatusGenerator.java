@@ -21,6 +21,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Copies;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
@@ -134,7 +135,13 @@ final class RandomStatusGenerator {
             maybe(this::time),
             maybe(this::time),
             maybe(random::nextBoolean),
-            random.nextBoolean()));
+            random.nextBoolean()),
+        new TreeMap<>(
+            Map.of(
+                "a",
+                new Copies.Counted(count(), one(Copies.Medium.values()), some(this::text).toList()),
+                "b",
+                new Copies.Unknown(text()))));
   }
 
   private ChangeProgress progress() {

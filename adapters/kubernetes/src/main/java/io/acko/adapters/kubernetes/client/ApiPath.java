@@ -39,6 +39,10 @@ public record ApiPath(String text) {
     return collection(namespace, BackupKind.API_VERSION, kind.plural());
   }
 
+  public static ApiPath inAllNamespaces(ObjectKind kind) {
+    return new ApiPath(root(kind.apiVersion()) + "/" + kind.plural());
+  }
+
   /** Returns the path of the Events about one object. */
   public static ApiPath events(String namespace, Uid object) {
     return collection(namespace, "v1", "events")

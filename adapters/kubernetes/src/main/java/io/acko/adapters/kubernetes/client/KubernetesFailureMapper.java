@@ -146,6 +146,11 @@ public final class KubernetesFailureMapper {
     if (!response.isStatus()) {
       return unexpected(response);
     }
+    // An IPv6-only Kubernetes cluster rejects an IPv4 Service before any pod exists.
+    if (response.message().contains("ipFamilies")
+        && response.message().contains("not configured")) {
+      return rejected(FailureReason.IPV4_NOT_CONFIGURED, response);
+    }
     boolean otherUid =
         response.causes().stream()
             .anyMatch(

@@ -29,6 +29,15 @@ public record KubernetesClusterReader(UncachedReader reader) implements ClusterR
   }
 
   @Override
+  public Reading<List<JsonObject>> list(Optional<String> namespace) {
+    ObjectKind kind = ObjectKind.AEROSPIKE_CLUSTER;
+    return reader.items(
+        namespace
+            .map(one -> ApiPath.collection(one, kind.apiVersion(), kind.plural()))
+            .orElseGet(() -> ApiPath.inAllNamespaces(kind)));
+  }
+
+  @Override
   public Reading<List<Event>> events(ClusterKey key, Uid uid) {
     ApiPath path = ApiPath.events(key.namespace(), uid);
     Comparator<Event> byTime = Comparator.comparing(event -> event.at().orElse(Instant.EPOCH));

@@ -53,6 +53,11 @@ class KubernetesFailureMapperTest {
             "pods \"p\" is forbidden: ValidatingAdmissionPolicy 'x' with binding 'y' denied"
                 + " request: too large"),
         arguments(
+            422,
+            status("Invalid", "spec.ipFamilies[0]: not configured on this cluster"),
+            FailureReason.IPV4_NOT_CONFIGURED,
+            "spec.ipFamilies[0]: not configured on this cluster"),
+        arguments(
             500,
             status(
                 "",

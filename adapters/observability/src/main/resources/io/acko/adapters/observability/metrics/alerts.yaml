@@ -162,7 +162,7 @@ spec:
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has the problem {{ $labels.reason }}. Run acko status for the cause and the action.'
         - alert: AerospikeClusterDegraded
           expr: |-
-            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:

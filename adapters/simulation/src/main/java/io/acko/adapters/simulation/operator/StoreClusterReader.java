@@ -34,6 +34,15 @@ final class StoreClusterReader implements ClusterReader {
     return ReadResult.of(store.get(ObjectKey.of(key)).map(StoreClusterReader::whole));
   }
 
+  @Override
+  public Reading<List<JsonObject>> list(Optional<String> namespace) {
+    return new Reading.Known<>(
+        store.list(Kinds.CLUSTER).stream()
+            .filter(cluster -> namespace.map(cluster.key().namespace()::equals).orElse(true))
+            .map(StoreClusterReader::whole)
+            .toList());
+  }
+
   private static JsonObject whole(StoredObject cluster) {
     return cluster
         .body()

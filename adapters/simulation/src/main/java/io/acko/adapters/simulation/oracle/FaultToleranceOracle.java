@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.StoredRecord;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -13,8 +14,10 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Copies;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,8 +25,8 @@ import java.util.function.Function;
 
 /**
  * Checks that a machine or zone whose loss the status calls harmless has the last replica of no
- * acknowledged record. A status is judged only if no server has changed since shortly before its
- * reconcile.
+ * acknowledged record. It also checks the number of complete copies and the pods that must not be
+ * stopped. A status is judged only if no server has changed since shortly before its reconcile.
  */
 public final class FaultToleranceOracle implements Oracle, MeshListener {
   /** How long the other servers can take to notice a change (server 8.1.2: up to 2.9 s). */
@@ -96,7 +99,40 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
                 check(claim.lostWithNode(), node -> node);
                 check(claim.lostWithZone(), SimulatedKubernetes::zoneOf);
               });
+      if (change.after().clusterStatus().copies().get("test") instanceof Copies.Counted claim) {
+        checkCopies(claim);
+      }
     }
+  }
+
+  private void checkCopies(Copies.Counted claim) {
+    Map<String, NodeNamespace> running = new TreeMap<>();
+    for (StoredObject pod : store.list(Kinds.POD)) {
+      aerospike
+          .server(pod.key())
+          .filter(Server::isRunning)
+          .flatMap(server -> server.nodeNamespace("test"))
+          .ifPresent(data -> running.put(pod.key().name(), data));
+    }
+    Map<String, List<String>> holders = new TreeMap<>();
+    running.forEach(
+        (pod, data) ->
+            client
+                .currentIn(data)
+                .forEach(key -> holders.computeIfAbsent(key, _ -> new ArrayList<>()).add(pod)));
+    holders.forEach(
+        (key, pods) -> {
+          if (pods.size() >= claim.complete()
+              && (pods.size() > 1 || claim.soleHolders().containsAll(pods))) {
+            return;
+          }
+          if (isTied(key)) {
+            exemptions.use(Exemption.CLOCK_SKEW);
+          } else {
+            violations.report(
+                this, "the status says '" + claim.summary() + "', but a record is only on " + pods);
+          }
+        });
   }
 
   private void check(Map<String, Integer> claimed, Function<String, String> placeOf) {

@@ -14,6 +14,7 @@ import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Copies;
 import io.acko.domain.status.FaultTolerance;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -372,6 +373,19 @@ class HistoryScenarioTest {
             InjectedBugs.alteringStatus(
                 status -> status.toBuilder().faultTolerance(Optional.of(claim)).build()));
     env.kubernetes().setNodes(List.of("host-a"));
+    create();
+    request();
+
+    assertThat(violations()).contains("FaultToleranceOracle");
+  }
+
+  @Test
+  void falseCountOfCopiesIsAViolation() {
+    Copies claim = new Copies.Counted(3, Copies.Medium.PERSISTENT, List.of());
+    env.operator()
+        .injectedBug(
+            InjectedBugs.alteringStatus(
+                status -> status.toBuilder().copies(new TreeMap<>(Map.of("test", claim))).build()));
     create();
     request();
 

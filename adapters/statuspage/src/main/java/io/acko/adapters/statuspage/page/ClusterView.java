@@ -80,6 +80,10 @@ final class ClusterView {
     return namespace() + "/" + name();
   }
 
+  ClusterStatus status() {
+    return status;
+  }
+
   Attention attention() {
     return attention;
   }
@@ -133,13 +137,17 @@ final class ClusterView {
   List<Highlight> highlights() {
     List<Highlight> highlights = new ArrayList<>();
     Headline headline = Headline.of(status);
+    Highlight data = new Highlight("data", Redaction.of(headline.data()), "");
     if (!headline.shown().isEmpty()) {
       highlights.add(
           highlight("problem", headline.message(), headline.shown().getFirst().condition()));
-      highlights.add(new Highlight("data", headline.data(), ""));
+      highlights.add(data);
       highlights.add(new Highlight("action", Redaction.of(headline.action().orElseThrow()), ""));
     } else if (headline.state() != Headline.State.HEALTHY && status.phase().isPresent()) {
       highlights.add(highlight("phase", headline.message(), ConditionType.RECONCILING));
+    }
+    if (headline.shown().isEmpty() && status.phase().isPresent()) {
+      highlights.add(data);
     }
     if (status.phase().isEmpty()) {
       highlights.add(new Highlight("new", "the operator has not written a status yet", ""));
@@ -204,7 +212,7 @@ final class ClusterView {
     return new PodView(
         pod.name(),
         pod.name().startsWith(prefix) ? pod.name().substring(prefix.length()) : pod.name(),
-        PodDisplayState.of(pod),
+        PodDisplayState.of(pod, Optional.ofNullable(status.members().get(pod.name()))),
         Redaction.of(pod.problem().orElse("")),
         !pod.terminating() && status.pendingRestartPods().contains(pod.name()),
         pod.rack(),

@@ -47,6 +47,7 @@ public final class OverviewPage {
             .map(cluster -> new ClusterView(cluster, overview.now()))
             .sorted(
                 Comparator.comparing((ClusterView view) -> view.attention().state())
+                    .thenComparing(ClusterView::status, Headline.WORST_FIRST)
                     .thenComparing(ClusterView::id))
             .toList();
     return TEMPLATE.execute(

@@ -1,7 +1,9 @@
 package io.acko.adapters.statuspage.page;
 
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.Member;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The displayed state of a pod, with a symbol for users who cannot see its color. */
 enum PodDisplayState {
@@ -11,6 +13,8 @@ enum PodDisplayState {
   FAILING("failing", "✕"),
   /** The kubelet has stopped reporting, so the container state is unknown. */
   LOST("no contact", "?"),
+  /** The pod passes its own probe, but its server has left the cluster or does not respond. */
+  MISSING("cut off", "✕"),
   UNSCHEDULED("pending", "○");
 
   private final String text;
@@ -21,7 +25,7 @@ enum PodDisplayState {
     this.symbol = symbol;
   }
 
-  static PodDisplayState of(ObservedPod pod) {
+  static PodDisplayState of(ObservedPod pod, Optional<Member> member) {
     if (pod.terminating()) {
       return TERMINATING;
     }
@@ -29,7 +33,9 @@ enum PodDisplayState {
       return UNSCHEDULED;
     }
     if (pod.ready()) {
-      return READY;
+      return member.filter(one -> one.isMissing() && one.pod().equals(pod.uid())).isPresent()
+          ? MISSING
+          : READY;
     }
     return switch (pod.server()) {
       case UNKNOWN -> LOST;

@@ -171,7 +171,7 @@ class BrowserRenderingTest {
     browser.get(page.toString());
     browser.run("document.querySelector('details').open = true");
 
-    shown = board.replace("Failed", "updated content");
+    shown = board.replace("Degraded", "updated content");
 
     await()
         .atMost(TIMEOUT)

@@ -10,9 +10,11 @@ import io.acko.domain.spec.ClusterKey;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.StringReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -39,7 +41,7 @@ class OverviewPageTest {
             "shop/prices", "search/racks", "shop/sessions", "search/terms", "shop/carts");
     assertThat(attentionLevels(PAGE))
         .containsExactly(
-            "✕ Failed",
+            "! Degraded",
             "… Updating: rolling restart",
             "… Updating: rolling restart",
             "Ⅱ Paused",
@@ -71,7 +73,7 @@ class OverviewPageTest {
                   assertThat(pictures)
                       .anyMatch(
                           text ->
-                              text.contains(PodDisplayState.of(pod).text())
+                              text.contains(PodDisplayState.of(pod, Optional.empty()).text())
                                   && text.contains(pod.nodeName().orElse(""))
                                   && text.contains(pod.name().replace(key.name() + "-", ""))));
     }
@@ -208,5 +210,21 @@ class OverviewPageTest {
     } catch (Exception malformed) {
       throw new AssertionError("the page is not well-formed", malformed);
     }
+  }
+
+  @Test
+  void readyPodWhoseServerIsCutOffIsNotShownAsReady() {
+    SimulatedClusters simulated = new SimulatedClusters();
+    simulated.create("shop", "carts", "memory-3.yaml");
+    simulated.run(Duration.ofMinutes(3));
+    assertThat(OverviewPage.render(simulated.overview()))
+        .contains("2 complete copies")
+        .doesNotContain("cut off");
+
+    simulated.mute("carts-0-1");
+    simulated.run(Duration.ofMinutes(1));
+
+    assertThat(OverviewPage.render(simulated.overview()))
+        .contains("cut off", "do not stop any pod");
   }
 }

@@ -80,6 +80,10 @@ final class SimulatedClusters {
                 whole -> whole.with("spec", change.apply(whole.map("spec"))));
   }
 
+  void mute(String pod) {
+    aerospike.mute(one -> one.key().name().equals(pod));
+  }
+
   void run(Duration time) {
     engine.run(time);
   }

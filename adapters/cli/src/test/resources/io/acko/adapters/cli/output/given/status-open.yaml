@@ -10,7 +10,7 @@ status:
   observedGeneration: 6
   problems:
     - reason: PermanentError
-      severity: critical
+      severity: warning
       message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only, and a Community Edition server fails to start with it; remove it"
       action: correct the spec; the operator then retries immediately
     - {reason: OOMKilled, severity: warning, subject: demo-0-2, message: "demo-0-2: OOMKilled: aerospike-server", action: raise the memory limit}

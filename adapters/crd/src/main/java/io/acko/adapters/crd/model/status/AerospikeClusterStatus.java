@@ -104,7 +104,10 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription(
             "What the loss of one Kubernetes node or zone would cost, from the partition maps of the servers. "
                 + "Absent while a pod is missing or partitions migrate.")
-        Optional<FaultToleranceStatus> faultTolerance) {
+        Optional<FaultToleranceStatus> faultTolerance,
+    @JsonPropertyDescription(
+            "Complete copies of each Aerospike namespace, by name. Absent before the cluster was first stable, and during hibernation.")
+        Map<String, CopiesStatus> copies) {
 
   /** Converts a domain status. */
   public static AerospikeClusterStatus of(ClusterStatus status) {
@@ -122,7 +125,7 @@ public record AerospikeClusterStatus(
                         .or(() -> status.problem(Category.RETRYING))
                         .isEmpty())
             .map(ChangeProgress::summary)
-            .orElseGet(headline::text),
+            .orElseGet(headline::brief),
         status.problems().stream().map(ProblemStatus::of).toList(),
         status.phase().map(ClusterPhase::text).orElse(""),
         status.phaseReason(),
@@ -152,7 +155,8 @@ public record AerospikeClusterStatus(
         status.restarts().stream().map(RestartEntry::of).toList(),
         mapValues(status.namespaces(), NamespaceStatusEntry::of),
         status.lastBackup().map(LastBackupStatus::of),
-        status.faultTolerance().map(FaultToleranceStatus::of));
+        status.faultTolerance().map(FaultToleranceStatus::of),
+        mapValues(status.copies(), CopiesStatus::of));
   }
 
   /** Converts to a domain status. Never fails. */
@@ -197,6 +201,7 @@ public record AerospikeClusterStatus(
         .namespaces(mapValues(namespaces, NamespaceStatusEntry::toDomain))
         .lastBackup(lastBackup.map(LastBackupStatus::toDomain))
         .faultTolerance(faultTolerance.map(FaultToleranceStatus::toDomain))
+        .copies(mapValues(copies, CopiesStatus::toDomain))
         .build();
   }
 }

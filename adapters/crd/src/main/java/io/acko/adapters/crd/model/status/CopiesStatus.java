@@ -1,0 +1,46 @@
+package io.acko.adapters.crd.model.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.acko.domain.json.ApiEnum;
+import io.acko.domain.status.Copies;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import java.util.List;
+import java.util.Optional;
+
+/** The complete copies of a namespace. */
+record CopiesStatus(
+    @JsonPropertyDescription(
+            "Complete copies of the worst partition on running servers. Absent if unknown.")
+        @SchemaFrom(type = Integer.class)
+        Optional<Integer> complete,
+    @JsonPropertyDescription(
+            "Memory, Persistent (on PVCs) or Ephemeral (on storage that a restart may lose).")
+        String medium,
+    @JsonPropertyDescription(
+            "Pods that have the only complete copy of a partition, and must not be stopped.")
+        List<String> soleHolders,
+    @JsonPropertyDescription("Why the copies cannot be counted. No pod should be stopped then.")
+        String unknown) {
+  static CopiesStatus of(Copies copies) {
+    return switch (copies) {
+      case Copies.Counted counted ->
+          new CopiesStatus(
+              Optional.of(counted.complete()),
+              counted.medium().text(),
+              counted.soleHolders(),
+              /* unknown= */ "");
+      case Copies.Unknown(String cause) ->
+          new CopiesStatus(Optional.empty(), /* medium= */ "", List.of(), cause);
+    };
+  }
+
+  Copies toDomain() {
+    if (complete.isEmpty()) {
+      return new Copies.Unknown(unknown);
+    }
+    return new Copies.Counted(
+        complete.get(),
+        ApiEnum.parse(Copies.Medium.values(), medium).orElse(Copies.Medium.EPHEMERAL),
+        soleHolders);
+  }
+}

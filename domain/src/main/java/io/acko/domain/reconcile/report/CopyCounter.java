@@ -1,0 +1,182 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.disruption.DataLossDetector;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Copies;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Counts the complete copies of each namespace from the partition maps, which every observation
+ * has.
+ *
+ * <p>A server lists a partition in its map if it is the acting master, or a replica that awaits no
+ * migration (server 8.1.2). An acting master is complete unless all replicas had left or the
+ * cluster was split. The maps do not show that, so it is taken from the nodes that left since the
+ * cluster was last stable.
+ */
+final class CopyCounter {
+  private final StatusInput input;
+  private final ObservedCluster observed;
+  private final DisruptionState state;
+
+  /** The servers that have a partition map, by pod. One that is still starting has none. */
+  private final SortedMap<String, AerospikeNodeInfo> servers = new TreeMap<>();
+
+  private CopyCounter(StatusInput input) {
+    this.input = input;
+    observed = input.inEffect();
+    state = input.operatorState().disruption();
+    for (ObservedPod pod : observed.pods()) {
+      observed
+          .node(pod.name())
+          .known()
+          .filter(node -> !node.migrations().partitionGeneration().is(-1L))
+          .ifPresent(node -> servers.put(pod.name(), node));
+    }
+  }
+
+  /**
+   * Returns the copies by namespace; none before the cluster was first stable, or while it
+   * hibernates.
+   */
+  static SortedMap<String, Copies> of(StatusInput input) {
+    SortedMap<String, Copies> all = new TreeMap<>();
+    Optional<StableClusterSnapshot> stable = input.operatorState().disruption().lastStable();
+    if (stable.isEmpty() || input.operatorState().hibernation().isPresent()) {
+      return all;
+    }
+    CopyCounter counter = new CopyCounter(input);
+    Set<String> namespaces = new TreeSet<>(stable.get().storage().replicas().keySet());
+    counter
+        .servers
+        .values()
+        .forEach(
+            node -> node.namespaces().known().ifPresent(own -> namespaces.addAll(own.keySet())));
+    namespaces.forEach(name -> all.put(name, counter.copies(name, stable.get())));
+    return all;
+  }
+
+  private Copies copies(String namespace, StableClusterSnapshot stable) {
+    Optional<String> doubt = outdatedMaps().or(() -> incompleteMasters(namespace, stable));
+    if (doubt.isPresent()) {
+      return new Copies.Unknown(doubt.get());
+    }
+    SortedMap<String, BigInteger> maps = new TreeMap<>();
+    List<ObservedStorageUsage> storage = new ArrayList<>();
+    for (Map.Entry<String, AerospikeNodeInfo> server : servers.entrySet()) {
+      ObservedNamespace reported =
+          server.getValue().namespaces().known().orElseThrow().get(namespace);
+      if (reported == null) {
+        continue;
+      }
+      Optional<BigInteger> held = reported.partitions().held().known();
+      if (held.isEmpty()) {
+        return new Copies.Unknown(server.getKey() + " reports no partition map");
+      }
+      maps.put(server.getKey(), held.get());
+      storage.add(reported.storage());
+    }
+    return count(maps, medium(namespace, storage));
+  }
+
+  private static Copies count(SortedMap<String, BigInteger> maps, Copies.Medium medium) {
+    // Element n has a bit for each partition with more than n copies.
+    BigInteger[] moreThan = new BigInteger[maps.size() + 1];
+    Arrays.fill(moreThan, BigInteger.ZERO);
+    for (BigInteger held : maps.values()) {
+      for (int n = maps.size(); n > 0; n--) {
+        moreThan[n] = moreThan[n].or(moreThan[n - 1].and(held));
+      }
+      moreThan[0] = moreThan[0].or(held);
+    }
+    BigInteger all = moreThan[0];
+    if (all.signum() == 0) {
+      return new Copies.Unknown("no server reports a partition");
+    }
+    List<String> soleHolders =
+        maps.entrySet().stream()
+            .filter(map -> map.getValue().andNot(moreThan[1]).signum() != 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    return new Copies.Counted(
+        (int) Stream.of(moreThan).filter(all::equals).count(), medium, soleHolders);
+  }
+
+  /** Returns why the maps are not those of all members of one cluster. */
+  private Optional<String> outdatedMaps() {
+    if (servers.isEmpty()) {
+      return Optional.of("no server responds");
+    }
+    if (input.removedPod()
+        || !servers.values().stream().allMatch(node -> node.migrations().allowed().is(true))) {
+      return Optional.of("the membership is changing");
+    }
+    if (servers.keySet().stream().map(observed::clusterKey).distinct().count() > 1) {
+      return Optional.of("the cluster is split");
+    }
+    boolean allRespond =
+        servers.values().stream()
+            .allMatch(
+                node ->
+                    node.membership().size().is(servers.size())
+                        && node.namespaces().known().isPresent());
+    return allRespond ? Optional.empty() : Optional.of("a member does not respond");
+  }
+
+  /** Returns why a server may lack writes of a partition that its map lists. */
+  private Optional<String> incompleteMasters(String namespace, StableClusterSnapshot stable) {
+    if (state.outOfBlocks().containsKey(namespace)) {
+      return Optional.of("a full replica may lack writes");
+    }
+    List<String> lost = List.copyOf(state.lostNodes().keySet());
+    if (!lost.isEmpty()
+        && DataLossDetector.replicasOn(lost, stable, observed)
+            >= stable.storage().replicas().getOrDefault(namespace, 1)) {
+      return Optional.of("all replicas of some records may have left");
+    }
+    boolean migrating =
+        !servers.values().stream().allMatch(node -> node.migrations().partitionsRemaining().is(0L));
+    if (migrating && lost.stream().anyMatch(pod -> hasRejoinedWithoutRestart(pod, stable))) {
+      return Optional.of("a node that was out of contact may have unmerged writes");
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasRejoinedWithoutRestart(String name, StableClusterSnapshot stable) {
+    Optional<String> run = observed.pod(name).flatMap(pod -> pod.containers().containerRunId());
+    return servers.containsKey(name)
+        && run.isPresent()
+        && run.get().equals(stable.storage().containers().get(name));
+  }
+
+  /** A server knows only whether it has files. Each pod runs the applied or the desired volumes. */
+  private Copies.Medium medium(String namespace, List<ObservedStorageUsage> storage) {
+    if (storage.stream().allMatch(one -> one.files() + one.devices() == 0)) {
+      return Copies.Medium.MEMORY;
+    }
+    boolean ephemeral =
+        Stream.concat(Stream.of(observed.spec()), observed.resource().appliedSpec().stream())
+            .distinct()
+            .anyMatch(
+                spec ->
+                    NonPersistentNamespaces.causes(spec, observed.names()).containsKey(namespace));
+    return ephemeral ? Copies.Medium.EPHEMERAL : Copies.Medium.PERSISTENT;
+  }
+}

@@ -1,0 +1,52 @@
+package io.acko.domain.status;
+
+import io.acko.domain.json.ApiEnum;
+import java.util.List;
+
+/**
+ * How many complete copies the worst partition of a namespace has on running servers. A replica
+ * that is still being filled, or is on the volume of a stopped pod, does not count.
+ */
+public sealed interface Copies {
+  /** Describes the copies, and says which pods must keep running. */
+  String summary();
+
+  /** Where the servers keep a namespace. */
+  enum Medium implements ApiEnum {
+    MEMORY,
+    EPHEMERAL,
+    PERSISTENT
+  }
+
+  /**
+   * The result of counting.
+   *
+   * @param soleHolders the pods that have the only complete copy of some partition
+   */
+  record Counted(int complete, Medium medium, List<String> soleHolders) implements Copies {
+    public Counted {
+      soleHolders = List.copyOf(soleHolders);
+    }
+
+    @Override
+    public String summary() {
+      String place =
+          switch (medium) {
+            case MEMORY -> "only in memory";
+            case EPHEMERAL -> "on storage that a restart may lose";
+            case PERSISTENT -> "on PVCs";
+          };
+      return complete == 1
+          ? "1 complete copy, " + place + "; do not stop " + String.join(", ", soleHolders)
+          : complete + " complete copies, " + place;
+    }
+  }
+
+  /** The responses of the servers allow no count, so any pod may have the only copy. */
+  record Unknown(String cause) implements Copies {
+    @Override
+    public String summary() {
+      return "copies unknown: " + cause + "; do not stop any pod";
+    }
+  }
+}
