@@ -56,6 +56,7 @@ public final class FakeInfoResponses {
     set(at + "objects", String.valueOf(Math.min(copies, size) * 1000 / size));
     set(at + "master_objects", String.valueOf(1000 / size));
     set(at + "dead_partitions", "0");
+    set(at + "client_write_error", "0");
     set(at + "unavailable_partitions", "0");
     set(at + "migrate_fresh_partitions", "0");
     set(at + "migrate_tx_partitions_remaining", "0");
@@ -112,11 +113,13 @@ public final class FakeInfoResponses {
           }
         });
     answers.put("statistics", joined("statistics/"));
+    answers.put("get-config:context=service", joined("service/"));
     String stable = facts.get("cluster-stable");
     if (stable != null) {
       answers.put("cluster-stable:size=" + asked + ";ignore-migrations=false", stable);
     }
     for (String name : facts.getOrDefault("namespaces", "").split(";", -1)) {
+      answers.put("get-config:context=namespace;namespace=" + name, joined("config/" + name + "/"));
       answers.put("sets/" + name, facts.getOrDefault("sets/" + name, ""));
       answers.put("namespace/" + name, joined("namespace/" + name + "/"));
     }

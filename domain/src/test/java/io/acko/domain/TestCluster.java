@@ -23,6 +23,7 @@ import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
@@ -337,6 +338,7 @@ public final class TestCluster {
   private final TreeSet<String> addedFinalizers = new TreeSet<>();
   private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
   private List<BackupResource> backups = List.of();
+  private ServiceState service = ServiceState.NONE;
   private Instant now = Clusters.NOON;
   private ComputationCache cache = new ComputationCache();
   private Optional<ReconcileResult> lastResult = Optional.empty();
@@ -729,10 +731,12 @@ public final class TestCluster {
     ObservedCluster view =
         ObservedCluster.of(resource(), all, seen, Map.of())
             .withNodes(nodes)
+            .withServiceSince(service, now)
             .withUnserved(unserved)
             .withHosts(hosts)
             .withBackups(backups)
             .withUnwatched(withUnwatched);
+    service = view.aerospike().service();
     return withPassedPreflights(
         GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view));
   }
@@ -774,5 +778,10 @@ public final class TestCluster {
     }
     return new ObservedObject(
         object.ref(), object.uid(), object.version(), object.owner(), object.terminating(), body);
+  }
+
+  /** Forgets the counters of the servers, as a new operator process does. */
+  public void forgetReadings() {
+    service = ServiceState.NONE;
   }
 }

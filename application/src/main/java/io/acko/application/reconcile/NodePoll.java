@@ -4,6 +4,7 @@ import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.reconcile.report.NamespaceStatusCalculator;
@@ -52,7 +53,9 @@ public final class NodePoll {
   public boolean detectsChange(AerospikeInfoReader reader) {
     ObservedCluster now =
         observed.withNodes(reader.read(observed.queriedServers(), ReconcileTimeouts.NODE_REQUEST));
-    return !summary(now, reported).equals(summary);
+    // The periodic reconcile ends the faults that time alone ends.
+    ServiceState service = observed.aerospike().service();
+    return !summary(now.withServiceSince(service, service.at()), reported).equals(summary);
   }
 
   /** Returns the values that are worth a reconcile. Client load alone changes none of them. */
@@ -71,6 +74,9 @@ public final class NodePoll {
             .flatMap(node -> node.flatMap(AerospikeNodeInfo::namespaces).known().stream())
             .flatMap(all -> all.values().stream())
             .map(one -> one.storage().hasAtMostWritableBlocks(0))
+            .toList(),
+        observed.aerospike().service().faults().stream()
+            .map(fault -> List.of(fault.reason(), fault.pod(), fault.namespace()))
             .toList(),
         NamespaceStatusCalculator.of(observed, reported));
   }

@@ -3,6 +3,7 @@ package io.acko.application.reconcile;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.FirstKeyReading;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
 import java.util.List;
@@ -24,7 +25,8 @@ public record ReconcileMemory(
     ComputationCache cache,
     WriteRetries retries,
     Optional<UnsavedTrial> unsavedTrial,
-    Optional<FirstKeyReading> firstKeyReading) {
+    Optional<FirstKeyReading> firstKeyReading,
+    ServiceState service) {
   /** The state before the first reconcile. */
   public static final ReconcileMemory EMPTY =
       new ReconcileMemory(
@@ -34,7 +36,8 @@ public record ReconcileMemory(
           new ComputationCache(),
           WriteRetries.NONE,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          ServiceState.NONE);
 
   public ReconcileMemory {
     usedTokens = List.copyOf(usedTokens);

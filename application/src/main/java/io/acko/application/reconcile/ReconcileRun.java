@@ -15,6 +15,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.PlannedStep;
@@ -69,6 +70,7 @@ public final class ReconcileRun {
   private WriteRetries retries;
   private Optional<UnsavedTrial> unsavedTrial;
   private Optional<FirstKeyReading> firstKeyReading;
+  private ServiceState service;
 
   /** The status in the cache, without the result of an unsaved trial. */
   private ClusterStatus storedStatus = ClusterStatus.NONE;
@@ -106,6 +108,7 @@ public final class ReconcileRun {
     this.retries = memory.retries();
     this.unsavedTrial = memory.unsavedTrial();
     this.firstKeyReading = memory.firstKeyReading();
+    this.service = memory.service();
   }
 
   /**
@@ -161,20 +164,26 @@ public final class ReconcileRun {
     List<AerospikeEndpoint> nodes = planner.nodesToQuery(cached);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
-      return plan(cached, started, now);
+      return plan(withService(cached), started, now);
     }
     Instant requested = now;
     IoRequest readNodes = new IoRequest.ReadNodes(nodes, ReconcileTimeouts.NODE_REQUEST);
     ObservedCluster cluster = cached.withNodes(call(readNodes, IoResponse.NodesRead.class).nodes());
     Instant answered = now;
     firstKeyReading = FirstKeyReading.after(firstKeyReading, cluster, answered);
-    cluster = cluster.withFirstKeyReading(firstKeyReading);
+    cluster = withService(cluster.withFirstKeyReading(firstKeyReading));
     Optional<GetConfigQuery> query = planner.runtimeConfigQuery(cluster);
     if (query.isPresent()) {
       IoRequest readConfig = new IoRequest.ReadConfig(query.get(), ReconcileTimeouts.NODE_REQUEST);
       cluster = cluster.withSettings(call(readConfig, IoResponse.ConfigRead.class).settings());
     }
     return plan(cluster, requested, answered);
+  }
+
+  private ObservedCluster withService(ObservedCluster observed) {
+    ObservedCluster cluster = observed.withServiceSince(service, now);
+    service = cluster.aerospike().service();
+    return cluster;
   }
 
   /** The nodes' state was read between {@code requested} and {@code answered}. */
@@ -429,7 +438,7 @@ public final class ReconcileRun {
 
   private ReconcileMemory memory() {
     return new ReconcileMemory(
-        guard, backingOff, usedTokens, cache, retries, unsavedTrial, firstKeyReading);
+        guard, backingOff, usedTokens, cache, retries, unsavedTrial, firstKeyReading, service);
   }
 
   private ReconcileReport summary(String earlyEndReason) {

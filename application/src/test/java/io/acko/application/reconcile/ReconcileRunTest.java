@@ -16,6 +16,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcilePlan;
@@ -270,7 +271,8 @@ class ReconcileRunTest {
         memory.cache(),
         memory.retries(),
         memory.unsavedTrial(),
-        memory.firstKeyReading());
+        memory.firstKeyReading(),
+        ServiceState.NONE);
   }
 
   private static StepOutcome superseded() {
@@ -337,7 +339,8 @@ class ReconcileRunTest {
             memory.cache(),
             memory.retries(),
             memory.unsavedTrial(),
-            memory.firstKeyReading());
+            memory.firstKeyReading(),
+            ServiceState.NONE);
 
     run(forced, ReconcileRunTest::rejectingRemoval);
 

@@ -4,10 +4,13 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.BreachedLimit;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +39,17 @@ final class StopWritesCheck {
      * The server updates {@code stop_writes} every 10 s, so the flag may not yet show what the last
      * migrations added to memory. {@link CapacityChecks} covers the storage limits.
      */
-    boolean isFull() {
-      return namespace.isFull()
+    boolean rejectsWrites(ServiceState service) {
+      return namespace.stopWrites().is(true)
+          || service.fault(Reason.OUT_OF_FREE_BLOCKS, pod, name).isPresent()
           || storage().indexesPercent() >= 100
           || storage().memoryHeadroom(info.host().freeMemoryPercent()) < 0;
+    }
+
+    String remedy() {
+      return BreachedLimit.of(storage(), info.host())
+          .map(BreachedLimit::remedy)
+          .orElseGet(storage()::howToEnlarge);
     }
 
     boolean isOutOfBlocks() {
@@ -55,7 +65,10 @@ final class StopWritesCheck {
     // The last nodes of a namespace or a rack that is being removed may fill up.
     List<Node> full =
         nodes.stream()
-            .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
+            .filter(
+                node ->
+                    node.rejectsWrites(context.observed().aerospike().service())
+                        && NamespacePresence.isInSpec(context, node.name()))
             .toList();
     if (!full.isEmpty()
         && !addsRoom(context, nodes)
@@ -67,7 +80,8 @@ final class StopWritesCheck {
                       + node.name()
                       + " on "
                       + node.pod()
-                      + " is in stop-writes; add room first, for example with a larger data-size or filesize"));
+                      + " is in stop-writes; to add room first, "
+                      + node.remedy()));
     }
     return failures;
   }

@@ -21,6 +21,7 @@ public record AerospikeNodeInfo(
     ObservedMembership membership,
     ObservedMigrations migrations,
     AerospikeProcessInfo host,
+    ObservedService service,
     Reading<SortedMap<String, ObservedNamespace>> namespaces) {
 
   /** Returns the node's master record count in a namespace; 0 if it does not have the namespace. */

@@ -12,14 +12,19 @@ import java.util.SortedMap;
  * @param nodes the info responses by pod name; a pod that was not queried has no entry
  * @param settings the runtime values of the parameters that are being changed dynamically
  * @param firstKeyReading since when all nodes have reported their present cluster key
+ * @param service how the servers refuse requests or drop records
  */
 public record AerospikeState(
     SortedMap<String, Reading<AerospikeNodeInfo>> nodes,
     ObservedRuntimeConfig settings,
-    Optional<FirstKeyReading> firstKeyReading) {
+    Optional<FirstKeyReading> firstKeyReading,
+    ServiceState service) {
   static final AerospikeState NOT_QUERIED =
       new AerospikeState(
-          Collections.emptySortedMap(), ObservedRuntimeConfig.NOT_QUERIED, Optional.empty());
+          Collections.emptySortedMap(),
+          ObservedRuntimeConfig.NOT_QUERIED,
+          Optional.empty(),
+          ServiceState.NONE);
 
   public AerospikeState {
     nodes = ImmutableSortedMap.copyOf(nodes);

@@ -6,7 +6,9 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
 record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Pattern IDS =
       Pattern.compile("null|[0-9A-Fa-f]{1,16}+(,[0-9A-Fa-f]{1,16}+){0,255}+");
+
+  /** Each batch queue is reported as {@code REQUESTS:BUFFERS}. */
+  private static final Pattern QUEUED_BUFFERS = Pattern.compile(":(\\d{1,10})");
 
   /** The server counts expiration times in seconds from this instant. */
   private static final Instant SERVER_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
@@ -76,7 +81,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   ObservedNamespace namespace(
-      boolean hasTruncatedSet, List<String> fullSets, Reading<BigInteger> held) {
+      boolean hasTruncatedSet, SortedMap<String, String> fullSets, Reading<BigInteger> held) {
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
@@ -99,7 +104,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         isPositive("expired_objects"));
   }
 
-  private ObservedStorageUsage storage(List<String> fullSets) {
+  private ObservedStorageUsage storage(SortedMap<String, String> fullSets) {
     SortedMap<CapacitySetting, Long> settings = new TreeMap<>();
     for (CapacitySetting setting : CapacitySetting.values()) {
       value(setting.key()).ifPresent(value -> settings.put(setting, value));
@@ -123,6 +128,32 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         Collections.unmodifiableSortedMap(settings),
         SERVER_EPOCH.plusSeconds(number("smd_evict_void_time").known().orElse(0)),
         fullSets);
+  }
+
+  Map<ServiceStatistic, Long> serviceStatistics(int sets) {
+    List<String> parts =
+        Stream.of("stripe", "file", "device")
+            .flatMap(kind -> indexed(kind, ".free_wblocks").stream())
+            .map(key -> key.substring(0, key.lastIndexOf('.')))
+            .toList();
+    Map<ServiceStatistic, Long> values = new EnumMap<>(ServiceStatistic.class);
+    for (ServiceStatistic statistic : ServiceStatistic.values()) {
+      for (String key : statistic.keys()) {
+        for (String part : key.startsWith(".") ? parts : List.of("")) {
+          value(part + key).ifPresent(value -> values.merge(statistic, value, Long::sum));
+        }
+      }
+    }
+    values.put(ServiceStatistic.SETS, (long) sets);
+    String queues = fields.flatMap(all -> all.text("batch_index_queue")).known().orElse("");
+    QUEUED_BUFFERS
+        .matcher(queues)
+        .results()
+        .forEach(
+            queue ->
+                values.merge(
+                    ServiceStatistic.BATCH_BUFFERS, Long.valueOf(queue.group(1)), Math::min));
+    return Collections.unmodifiableMap(values);
   }
 
   private Optional<Long> value(String key) {

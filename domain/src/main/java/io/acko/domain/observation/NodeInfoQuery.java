@@ -8,6 +8,7 @@ import static io.acko.domain.aerospike.info.InfoCommands.PARTITION_GENERATION;
 import static io.acko.domain.aerospike.info.InfoCommands.SERVICE_CLEAR_STD;
 import static io.acko.domain.aerospike.info.InfoCommands.STATISTICS;
 
+import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoCommand;
 import io.acko.domain.aerospike.info.InfoCommands;
@@ -16,10 +17,12 @@ import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.InfoResponse;
 import io.acko.domain.aerospike.info.InfoResponses;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.failure.Reading;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -33,6 +36,13 @@ import java.util.stream.Stream;
  * @param size the expected cluster size
  */
 public record NodeInfoQuery(int size) {
+  private static final InfoCommand<InfoFields> SERVICE_CONFIG =
+      InfoCommands.getConfig(new GetConfigContext.Service());
+  private static final InfoCommand<InfoFields> NETWORK_CONFIG =
+      InfoCommands.getConfig(new GetConfigContext.Network());
+
+  /** Limits the memory per namespace. The server lists the sets of its file first. */
+  private static final int MAX_SET_CONFIGS = 32;
 
   /** Returns the first request. */
   public InfoRequest first() {
@@ -45,6 +55,8 @@ public record NodeInfoQuery(int size) {
         PARTITION_GENERATION,
         InfoCommands.replicas(""),
         stable(),
+        SERVICE_CONFIG,
+        NETWORK_CONFIG,
         NAMESPACES);
   }
 
@@ -53,13 +65,22 @@ public record NodeInfoQuery(int size) {
     return new InfoRequest(
         first.reading(NAMESPACES).known().orElse(List.of()).stream()
             .<InfoCommand<?>>flatMap(
-                name -> Stream.of(InfoCommands.namespace(name), InfoCommands.hasTruncatedSet(name)))
+                name ->
+                    Stream.of(
+                        InfoCommands.namespace(name),
+                        InfoCommands.hasTruncatedSet(name),
+                        namespaceConfig(name)))
             .toList());
   }
 
   /** Combines both responses. */
   public AerospikeNodeInfo read(InfoResponses first, InfoResponses second) {
     NodeInfoParser statistics = new NodeInfoParser(first.reading(STATISTICS), STATISTICS.text());
+    SortedMap<String, NodeInfoParser> parsers = new TreeMap<>();
+    for (String name : first.reading(NAMESPACES).known().orElse(List.of())) {
+      InfoCommand<InfoFields> command = InfoCommands.namespace(name);
+      parsers.put(name, new NodeInfoParser(second.reading(command), command.text()));
+    }
     return new AerospikeNodeInfo(
         first.reading(NODE),
         first.reading(CLUSTER_NAME),
@@ -73,7 +94,8 @@ public record NodeInfoQuery(int size) {
             statistics.count("migrate_partitions_remaining"),
             first.reading(PARTITION_GENERATION)),
         host(statistics),
-        first.reading(NAMESPACES).map(names -> namespaces(names, first, second)));
+        service(statistics, parsers, first, second),
+        first.reading(NAMESPACES).map(_ -> namespaces(parsers, first, second)));
   }
 
   /** Runs both requests against an in-process server. */
@@ -117,18 +139,65 @@ public record NodeInfoQuery(int size) {
   }
 
   private static SortedMap<String, ObservedNamespace> namespaces(
-      List<String> names, InfoResponses first, InfoResponses answers) {
+      SortedMap<String, NodeInfoParser> parsers, InfoResponses first, InfoResponses answers) {
     SortedMap<String, ObservedNamespace> namespaces = new TreeMap<>();
-    for (String name : names) {
-      InfoCommand<InfoFields> command = InfoCommands.namespace(name);
-      namespaces.put(
-          name,
-          new NodeInfoParser(answers.reading(command), command.text())
-              .namespace(
-                  answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
-                  answers.reading(InfoCommands.fullSets(name)).known().orElse(List.of()),
-                  first.reading(InfoCommands.replicas(name))));
-    }
+    parsers.forEach(
+        (name, parser) ->
+            namespaces.put(
+                name,
+                parser.namespace(
+                    answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
+                    fullSets(sets(name, answers)),
+                    first.reading(InfoCommands.replicas(name)))));
     return Collections.unmodifiableSortedMap(namespaces);
+  }
+
+  private static ObservedService service(
+      NodeInfoParser node,
+      SortedMap<String, NodeInfoParser> namespaces,
+      InfoResponses first,
+      InfoResponses second) {
+    SortedMap<String, Map<ServiceStatistic, Long>> statistics = new TreeMap<>();
+    SortedMap<String, InfoFields> config = new TreeMap<>();
+    statistics.put(ObservedService.NODE, node.serviceStatistics(/* sets= */ 0));
+    first.reading(SERVICE_CONFIG).known().ifPresent(one -> config.put(RunningConfig.SERVICE, one));
+    first.reading(NETWORK_CONFIG).known().ifPresent(one -> config.put(RunningConfig.NETWORK, one));
+    namespaces.forEach(
+        (name, parser) -> {
+          String path = RunningConfig.namespace(name);
+          List<InfoFields> sets = sets(name, second);
+          statistics.put(name, parser.serviceStatistics(sets.size()));
+          second.reading(namespaceConfig(name)).known().ifPresent(one -> config.put(path, one));
+          sets.stream()
+              .limit(MAX_SET_CONFIGS)
+              .forEach(set -> config.put(path + "/" + setName(set), set));
+        });
+    return new ObservedService(statistics, new RunningConfig(config));
+  }
+
+  private static InfoCommand<InfoFields> namespaceConfig(String name) {
+    return InfoCommands.getConfig(new GetConfigContext.Namespace(name));
+  }
+
+  private static List<InfoFields> sets(String namespace, InfoResponses answers) {
+    return answers.reading(InfoCommands.sets(namespace)).known().orElse(List.of());
+  }
+
+  private static String setName(InfoFields set) {
+    return set.text("set").known().orElse("");
+  }
+
+  private static SortedMap<String, String> fullSets(List<InfoFields> sets) {
+    SortedMap<String, String> full = new TreeMap<>();
+    for (InfoFields set : sets) {
+      long count = set.count("stop-writes-count").known().orElse(0L);
+      long size = set.count("stop-writes-size").known().orElse(0L);
+      if (count > 0 && set.count("objects").map(used -> used >= count).is(true)) {
+        full.put(setName(set), "stop-writes-count " + count);
+      } else if (size > 0 && set.count("data_used_bytes").map(used -> used > size).is(true)) {
+        full.put(setName(set), "stop-writes-size " + size);
+      }
+    }
+    return Collections.unmodifiableSortedMap(full);
   }
 }

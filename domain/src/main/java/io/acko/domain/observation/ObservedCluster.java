@@ -8,6 +8,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +206,7 @@ public record ObservedCluster(
     return new ObservedCluster(
         resource,
         kubernetes.withPods(pods),
-        new AerospikeState(responses, aerospike.settings(), Optional.empty()));
+        new AerospikeState(responses, aerospike.settings(), Optional.empty(), aerospike.service()));
   }
 
   private static boolean hasPartitionMap(
@@ -221,7 +222,8 @@ public record ObservedCluster(
     return new ObservedCluster(
         resource,
         kubernetes,
-        new AerospikeState(aerospike.nodes(), settings, aerospike.firstKeyReading()));
+        new AerospikeState(
+            aerospike.nodes(), settings, aerospike.firstKeyReading(), aerospike.service()));
   }
 
   /**
@@ -229,7 +231,23 @@ public record ObservedCluster(
    */
   public ObservedCluster withFirstKeyReading(Optional<FirstKeyReading> reading) {
     return new ObservedCluster(
-        resource, kubernetes, new AerospikeState(aerospike.nodes(), aerospike.settings(), reading));
+        resource,
+        kubernetes,
+        new AerospikeState(aerospike.nodes(), aerospike.settings(), reading, aerospike.service()));
+  }
+
+  /**
+   * Adds the faults that the nodes show since the previous state. Call it after {@link #withNodes}.
+   */
+  public ObservedCluster withServiceSince(ServiceState previous, Instant now) {
+    return new ObservedCluster(
+        resource,
+        kubernetes,
+        new AerospikeState(
+            aerospike.nodes(),
+            aerospike.settings(),
+            aerospike.firstKeyReading(),
+            previous.after(this, now)));
   }
 
   private ObservedCluster with(KubernetesState other) {

@@ -27,7 +27,10 @@ public record ObservedNamespace(
     boolean hasDeletes,
     boolean hasExpirations) {
 
-  /** Returns whether the node rejects writes. Free blocks can run out before stop-writes begins. */
+  /**
+   * Returns whether the node has no room for more data than its open blocks take. {@link
+   * ServiceState} says whether it rejects writes.
+   */
   public boolean isFull() {
     return stopWrites.is(true) || storage.hasAtMostWritableBlocks(0);
   }

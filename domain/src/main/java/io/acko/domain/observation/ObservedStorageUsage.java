@@ -22,7 +22,7 @@ import java.util.SortedMap;
  * @param settings the parameters that the node reported
  * @param evictionCutoff the expiration time up to which records were last evicted; long past if
  *     none were
- * @param fullSets the sets that have reached {@code stop-writes-count} or {@code stop-writes-size}
+ * @param fullSets the quota that each full set has reached, such as {@code stop-writes-count 9}
  */
 public record ObservedStorageUsage(
     Reading<Long> totalBytes,
@@ -38,12 +38,13 @@ public record ObservedStorageUsage(
     int devices,
     SortedMap<CapacitySetting, Long> settings,
     Instant evictionCutoff,
-    List<String> fullSets) {
-  private static final long BLOCK_BYTES = 8L << 20;
+    SortedMap<String, String> fullSets) {
+  static final long BLOCK_BYTES = 8L << 20;
 
   /**
    * Returns whether a file, device or stripe has at most this many blocks left for writes. With
-   * none, client writes and migrations fail, whatever {@code stop_writes} says.
+   * none, client writes and migrations fail as soon as their open block is full, whatever {@code
+   * stop_writes} says.
    */
   public boolean hasAtMostWritableBlocks(int count) {
     return freeBlocks.stream().anyMatch(free -> free - reservedBlocks() <= count);
@@ -61,6 +62,19 @@ public record ObservedStorageUsage(
     return files > 0
         ? files * settings.getOrDefault(CapacitySetting.FILE_SIZE, 0L)
         : settings.getOrDefault(CapacitySetting.DATA_SIZE, 0L);
+  }
+
+  /** Returns how to enlarge this kind of storage, as an instruction. */
+  public String howToEnlarge() {
+    if (devices > 0) {
+      return "expand the devices and run acko restart";
+    }
+    return files > 0 ? "raise filesize" : "raise data-size";
+  }
+
+  /** Describes the usage of the indexes, as a clause. */
+  public String describeIndexes() {
+    return "its indexes use " + indexesPercent + "% of indexes-memory-budget";
   }
 
   /** The server keeps these blocks of each file, device or stripe for defragmentation. */

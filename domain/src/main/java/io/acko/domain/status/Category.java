@@ -22,6 +22,11 @@ public enum Category {
   MEMBER(WARNING, ConditionType.DEGRADED, "", "MembershipRestored"),
   DYNAMIC_CONFIG(WARNING, ConditionType.DYNAMIC_CONFIG_DEGRADED, "DynamicConfigDegraded", ""),
   RETRYING(WARNING, ConditionType.DEGRADED),
+  CONNECTIONS(CRITICAL, ConditionType.DEGRADED),
+  /** A running server refuses some requests, drops records or differs from the spec. */
+  SERVICE(WARNING, ConditionType.DEGRADED),
+  /** Requests fail, and the cause may as well be in the application. */
+  SERVICE_NOTE(INFO, ConditionType.DEGRADED),
   OTHER(WARNING, ConditionType.DEGRADED),
   CAPACITY(WARNING, ConditionType.DEGRADED, "CapacityLow", "CapacityRecovered"),
   OPTIONAL_OBJECT(WARNING, ConditionType.DEGRADED),

@@ -222,6 +222,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
       case FOREIGN_NODE -> "a foreign node may hold records";
       case BOOTSTRAP_FAILED -> "the data is not restored";
 
+      case RECORDS_EVICTED -> "records are evicted before they expire";
       default -> problem.is(Category.STOP_WRITES) ? "writes are rejected" : "";
     };
   }

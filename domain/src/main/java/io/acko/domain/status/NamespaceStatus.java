@@ -50,10 +50,15 @@ public record NamespaceStatus(
 
   /** Describes the usage in one line. */
   public String summary() {
+    String count =
+        records == 0
+            ? "no records counted yet (new ones show within a minute)"
+            : String.format(
+                Locale.ROOT, "%,d record%s when last counted", records, records == 1 ? "" : "s");
     return String.format(
             Locale.ROOT,
-            "%,d records when last counted, %d%% of %d MiB used, limit %d%%",
-            records,
+            "%s, %d%% of %d MiB used, limit %d%%",
+            count,
             usedPercent,
             totalBytes >> 20,
             limitPercent)

@@ -43,7 +43,7 @@ public enum Reason implements ApiEnum {
       "IndexesMemoryBudget",
       Category.STOP_WRITES,
       "the indexes of a namespace exceed indexes-memory-budget",
-      "raise the budget, add nodes, or delete records"),
+      "raise indexes-memory-budget"),
   SYSTEM_MEMORY(
       "SystemMemory",
       Category.STOP_WRITES,
@@ -69,6 +69,11 @@ public enum Reason implements ApiEnum {
       Category.STOP_WRITES,
       "a set has reached stop-writes-count or stop-writes-size",
       "raise the quota, or delete records of the set"),
+  CONNECTIONS_REFUSED(
+      "ConnectionsRefused",
+      Category.CONNECTIONS,
+      "a server has as many client connections as proto-fd-max allows, and refuses new ones",
+      "raise proto-fd-max, with spec.enableDynamicConfigUpdate so that no pod restarts"),
   PERMANENT_ERROR(
       "PermanentError",
       Category.BREAKER_OPEN,
@@ -360,6 +365,76 @@ public enum Reason implements ApiEnum {
       Category.OTHER,
       "an access address has changed since the pod started",
       "restart the pod to advertise the new address"),
+  RECORDS_EVICTED(
+      "RecordsEvicted",
+      Category.SERVICE,
+      "a namespace that is not in spec.lifecycle.cacheNamespaces has dropped records before their TTL ended",
+      "raise the threshold with spec.enableDynamicConfigUpdate, or list a cache in spec.lifecycle.cacheNamespaces"),
+  DEVICE_READ_ERRORS(
+      "DeviceReadErrors",
+      Category.SERVICE,
+      "reads from a file or device fail",
+      "check the disk in the kernel log of the Kubernetes node, and replace the volume if it is damaged"),
+  DEVICE_OVERLOAD(
+      "DeviceOverload",
+      Category.SERVICE,
+      "a disk is slower than the writes, and max-write-cache is used up",
+      "use faster volumes; a higher max-write-cache helps only with bursts"),
+  TTL_WRITES_REFUSED(
+      "TtlWritesRefused",
+      Category.SERVICE,
+      "every write to an empty namespace has failed, and without nsup-period it refuses those with a TTL",
+      "set nsup-period in the namespace, for example to 120"),
+  WRITES_DISABLED(
+      "WritesDisabled",
+      Category.SERVICE,
+      "writes fail because of reject-non-xdr-writes or reject-xdr-writes",
+      "set that parameter to false"),
+  UDFS_DISABLED(
+      "UdfsDisabled",
+      Category.SERVICE,
+      "UDF calls fail because of disable-udf-execution",
+      "set disable-udf-execution to false"),
+  RECORD_TOO_BIG(
+      "RecordTooBig",
+      Category.SERVICE,
+      "writes fail because their records exceed max-record-size",
+      "raise max-record-size, which can be at most 8M"),
+  HOT_KEY(
+      "HotKey",
+      Category.SERVICE,
+      "more requests wait for one record than transaction-pending-limit allows",
+      "raise transaction-pending-limit"),
+  SET_LIMIT(
+      "SetLimit",
+      Category.SERVICE,
+      "a namespace has 4095 sets, so writes to a new one fail",
+      "write to the existing sets"),
+  QUERY_LIMIT(
+      "QueryLimit",
+      Category.SERVICE,
+      "long queries use all threads of query-threads-limit, so new ones fail",
+      "raise query-threads-limit"),
+  BATCH_QUEUES_FULL(
+      "BatchQueuesFull",
+      Category.SERVICE,
+      "every batch queue has reached batch-max-buffers-per-queue",
+      "raise batch-max-buffers-per-queue"),
+  BATCH_TOO_LARGE(
+      "BatchTooLarge",
+      Category.SERVICE,
+      "batches fail on a server that limits their size with batch-max-requests",
+      "raise batch-max-requests"),
+  CONNECTIONS_NEAR_LIMIT(
+      "ConnectionsNearLimit",
+      Category.SERVICE,
+      "a server has 80% of the client connections that proto-fd-max allows",
+      "raise proto-fd-max, unless a client leaks connections"),
+  CONFIG_DRIFT(
+      "ConfigDrift",
+      Category.SERVICE,
+      "a running server has another value than the spec, for example after a manual set-config; the operator does not set it back",
+      "put the running value into the spec, or set it back with asinfo -v set-config"),
   BACKUP_FAILED(
       "BackupFailed",
       Category.OTHER,
@@ -374,7 +449,12 @@ public enum Reason implements ApiEnum {
       "IndexesNearlyFull",
       Category.CAPACITY,
       "the indexes of a namespace have reached 80% of indexes-memory-budget",
-      "raise the budget, or add nodes"),
+      "raise indexes-memory-budget"),
+  LAST_BLOCKS_IN_USE(
+      "LastBlocksInUse",
+      Category.CAPACITY,
+      "a file, device or memory stripe has no free block left, but no write has failed yet",
+      "enlarge the storage; if the restart waits, add nodes"),
   NO_ROOM_FOR_NODE_LOSS(
       "NoRoomForNodeLoss",
       Category.CAPACITY,
@@ -529,7 +609,7 @@ public enum Reason implements ApiEnum {
       "StopWrites",
       Category.WAITING,
       "a namespace rejects writes, so only a change that adds room restarts pods",
-      "add room as the message says, for example with a larger data-size or filesize"),
+      "add room as the message says"),
   CLOCK_SKEW_TOO_LARGE(
       "ClockSkewTooLarge",
       Category.WAITING,
@@ -625,6 +705,11 @@ public enum Reason implements ApiEnum {
       Category.PLANNED,
       "pods are being restarted, evicted, added or removed as planned, and the cluster is not stable yet",
       "no action needed; do not delete another pod meanwhile"),
+  TTL_WRITES_DISABLED(
+      "TtlWritesDisabled",
+      Category.SERVICE_NOTE,
+      "some writes fail in a namespace without nsup-period; the server does not say whether they had a TTL",
+      "if clients get error 22 (forbidden), set nsup-period in the namespace, for example to 120"),
   VALIDATION_WARNING(
       "ValidationWarning",
       Category.SPEC_WARNING,

@@ -6,6 +6,7 @@ import io.acko.domain.aerospike.conffile.ConfItem;
 import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ConfigDiff;
+import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
@@ -139,6 +140,11 @@ public record ServerConfig(Optional<JsonObject> document) {
   public ConfigValidationResult validate(ObjectNames names, ClusterSpec spec) {
     ParameterTable table = table(spec);
     return ConfigValidationResult.of(effective(names, table), spec.size(), table);
+  }
+
+  /** Returns what a server that runs this configuration reports. */
+  public ExpectedConfig expected(ObjectNames names, ClusterSpec spec) {
+    return new ExpectedConfig(conf(names, spec, UnaryOperator.identity()), table(spec));
   }
 
   /** Returns the changes from this configuration to the next one. */

@@ -82,7 +82,7 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
   }
 
   /** Returns the configured value, or else the default. */
-  private static Optional<String> effective(
+  static Optional<String> effective(
       FlattenedConfig config, ParameterKey key, ConfigParameter parameter) {
     return config
         .value(key)

@@ -67,8 +67,8 @@ public final class InfoCommands {
         "sets/" + namespace, text -> new Reading.Known<>(TRUNCATED.matcher(text).find()));
   }
 
-  /** Returns the command that yields the sets of a namespace that have reached their quota. */
-  public static InfoCommand<List<String>> fullSets(String namespace) {
+  /** Returns the command for the statistics and the configuration of each set of a namespace. */
+  public static InfoCommand<List<InfoFields>> sets(String namespace) {
     return new InfoCommand<>(
         "sets/" + namespace,
         text ->
@@ -76,16 +76,7 @@ public final class InfoCommands {
                 Stream.of(text.split(";", -1))
                     .filter(set -> !set.isEmpty())
                     .flatMap(set -> InfoFields.read(set, ':').known().stream())
-                    .filter(InfoCommands::isFull)
-                    .flatMap(set -> set.text("set").known().stream())
                     .toList()));
-  }
-
-  private static boolean isFull(InfoFields set) {
-    long count = set.count("stop-writes-count").known().orElse(0L);
-    long size = set.count("stop-writes-size").known().orElse(0L);
-    return (count > 0 && set.count("objects").map(used -> used >= count).is(true))
-        || (size > 0 && set.count("data_used_bytes").map(used -> used > size).is(true));
   }
 
   /**

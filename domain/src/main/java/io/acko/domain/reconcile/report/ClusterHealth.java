@@ -61,7 +61,8 @@ record ClusterHealth(
     Optional<Integer> size,
     Optional<String> membershipProblem,
     Optional<Long> migrations,
-    SortedMap<String, NamespaceStatus> namespaces) {
+    SortedMap<String, NamespaceStatus> namespaces,
+    List<Problem> serviceProblems) {
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
@@ -77,6 +78,11 @@ record ClusterHealth(
     boolean all = nodes.size() == serving.size() && !nodes.isEmpty();
     PodRevisionComparison revisions = PodRevisionComparison.of(observed);
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
+    SortedMap<String, NamespaceStatus> namespaces =
+        NamespaceStatusCalculator.of(observed, observed.status().namespaces());
+    boolean changesConfig =
+        observed.storedState().dynamicConfig().isPresent()
+            || !configPending(observed, observed.spec()).isEmpty();
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
@@ -91,7 +97,8 @@ record ClusterHealth(
         all ? agreedSize(nodes) : Optional.empty(),
         membershipProblem(observed, serving, nodes),
         all ? migrations(nodes) : Optional.empty(),
-        NamespaceStatusCalculator.of(observed, observed.status().namespaces()));
+        namespaces,
+        ServiceProblems.of(observed, namespaces, changesConfig));
   }
 
   /** Returns whether the cluster is hibernated and all its pods are gone. */

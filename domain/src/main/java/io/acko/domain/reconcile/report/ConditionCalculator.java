@@ -130,7 +130,14 @@ final class ConditionCalculator {
             .map(current -> "; " + current.message())
             .orElse("");
     put(ConditionType.RECONCILING, Status.of(busy), phase.phase().text(), phase.reason() + refill);
-    if (health.configPending().isEmpty() && health.ready() > 0) {
+    Optional<Problem> drift = next.problem(Reason.CONFIG_DRIFT);
+    if (drift.isPresent()) {
+      put(
+          ConditionType.CONFIG_APPLIED,
+          Status.FALSE,
+          Reason.CONFIG_DRIFT.text(),
+          drift.get().message());
+    } else if (health.configPending().isEmpty() && health.ready() > 0) {
       put(
           ConditionType.CONFIG_APPLIED,
           Status.TRUE,

@@ -9,6 +9,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ public final class NamespaceStatusCalculator {
   /** The change of usage, in percentage points, that is worth a status write. */
   private static final int USAGE_STEP = 5;
 
+  /** Below this count each record is worth a status write, because a new user looks for it. */
+  public static final int EXACT_RECORDS = 10;
+
   /** A change of the record count is worth a status write from this number and this fraction. */
   private static final int MIN_RECORD_STEP = 1000;
 
@@ -40,7 +44,7 @@ public final class NamespaceStatusCalculator {
   /** A warning ends when the usage is this fraction of the usage at which it starts. */
   private static final double WARNING_END = 0.92;
 
-  private record Node(String pod, AerospikeNodeInfo info, ObservedNamespace namespace) {
+  private record Node(AerospikeNodeInfo info, ObservedNamespace namespace) {
     ObservedStorageUsage storage() {
       return namespace.storage();
     }
@@ -82,7 +86,7 @@ public final class NamespaceStatusCalculator {
         if (namespace.getValue().storage().usedPercent().known().isPresent()) {
           byNamespace
               .computeIfAbsent(namespace.getKey(), _ -> new ArrayList<>())
-              .add(new Node(pod.name(), info.known().orElseThrow(), namespace.getValue()));
+              .add(new Node(info.known().orElseThrow(), namespace.getValue()));
         }
       }
     }
@@ -96,11 +100,11 @@ public final class NamespaceStatusCalculator {
                 name,
                 new NamespaceStatusCalculator(
                         observed, nodes, Optional.ofNullable(before.get(name)))
-                    .status(exact)));
+                    .status(name, exact)));
     return all;
   }
 
-  private NamespaceStatus status(boolean exact) {
+  private NamespaceStatus status(String name, boolean exact) {
     long migrating = sum(namespace -> namespace.partitions().migrating());
     long records = sum(ObservedNamespace::masterObjects);
     long stored = before.map(NamespaceStatus::records).orElse(0L);
@@ -108,32 +112,34 @@ public final class NamespaceStatusCalculator {
     boolean complete =
         migrating == 0
             && nodes.stream().allMatch(node -> node.namespace().clusterSize().is(nodes.size()));
-    boolean changed = Math.abs(records - stored) >= Math.max(MIN_RECORD_STEP, stored * RECORD_STEP);
-    return usage().withCounts(complete && (exact || changed) ? records : stored, migrating);
+    boolean changed =
+        stored < EXACT_RECORDS
+            || Math.abs(records - stored) >= Math.max(MIN_RECORD_STEP, stored * RECORD_STEP);
+    return usage(name).withCounts(complete && (exact || changed) ? records : stored, migrating);
   }
 
   private long sum(Function<ObservedNamespace, Reading<Long>> count) {
     return nodes.stream().mapToLong(node -> count.apply(node.namespace()).known().orElse(0L)).sum();
   }
 
-  private NamespaceStatus usage() {
-    List<Node> stopped = nodes.stream().filter(node -> cause(node).isPresent()).toList();
-    if (stopped.isEmpty() && before.filter(this::hasSilentStoppedPod).isPresent()) {
-      return before.get();
-    }
+  private NamespaceStatus usage(String name) {
+    List<ServiceFault> stopped =
+        observed.aerospike().service().faults().stream()
+            .filter(fault -> fault.stopsWrites() && fault.namespace().equals(name))
+            .toList();
     Node fullest = Collections.max(nodes, Comparator.comparingDouble(Node::fractionOfLimit));
     Optional<Reason> cause =
-        stopped.stream().flatMap(node -> cause(node).stream()).min(Comparator.naturalOrder());
+        stopped.stream().map(ServiceFault::reason).min(Comparator.naturalOrder());
     Optional<Reason> warning =
         isSettled()
             ? warning()
             : before
                 .flatMap(NamespaceStatus::warning)
                 .filter(_ -> !hasAllNodes() || warning().isPresent());
-    List<String> pods = stopped.stream().map(Node::pod).toList();
+    List<String> pods = stopped.stream().map(ServiceFault::pod).distinct().toList();
     List<String> sets =
         nodes.stream()
-            .flatMap(node -> node.storage().fullSets().stream())
+            .flatMap(node -> node.storage().fullSets().keySet().stream())
             .distinct()
             .sorted()
             .limit(10)
@@ -163,53 +169,6 @@ public final class NamespaceStatusCalculator {
                     warning,
                     0,
                     0));
-  }
-
-  /** Stop-writes is not known to have ended on a pod that does not respond. */
-  private boolean hasSilentStoppedPod(NamespaceStatus old) {
-    return old.stopWritesPods().stream()
-        .anyMatch(pod -> observed.pod(pod).isPresent() && observed.node(pod).known().isEmpty());
-  }
-
-  private Optional<Reason> cause(Node node) {
-    Optional<Reason> previous =
-        before
-            .filter(old -> old.stopWritesPods().contains(node.pod()))
-            .flatMap(NamespaceStatus::stopWrites);
-    if (node.namespace().stopWrites().is(true)) {
-      // The server checks its limits only every ten seconds.
-      return breachedLimit(node)
-          .or(() -> previous.filter(old -> old.compareTo(Reason.LIMIT_REACHED) < 0))
-          .or(() -> Optional.of(Reason.LIMIT_REACHED));
-    }
-    if (node.namespace().clockSkewStopWrites().is(true)) {
-      return Optional.of(Reason.CLOCK_SKEW);
-    }
-    // Clients fill a single block that defragmentation has freed within moments.
-    if (node.storage()
-        .hasAtMostWritableBlocks(previous.equals(Optional.of(Reason.OUT_OF_FREE_BLOCKS)) ? 1 : 0)) {
-      return Optional.of(Reason.OUT_OF_FREE_BLOCKS);
-    }
-    return Optional.of(Reason.SET_QUOTA).filter(_ -> !node.storage().fullSets().isEmpty());
-  }
-
-  private static Optional<Reason> breachedLimit(Node node) {
-    ObservedStorageUsage storage = node.storage();
-    if (storage.usedPercentLimit().map(limit -> limit > 0 && node.used() >= limit).is(true)) {
-      return Optional.of(Reason.DATA_USED_PCT);
-    }
-    if (storage
-        .availablePercentLimit()
-        .flatMap(limit -> storage.availablePercent().map(free -> free < limit))
-        .is(true)) {
-      return Optional.of(Reason.DATA_AVAIL_PCT);
-    }
-    if (storage.indexesPercent() >= 100) {
-      return Optional.of(Reason.INDEXES_MEMORY_BUDGET);
-    }
-    return storage.memoryHeadroom(node.info().host().freeMemoryPercent()) < 0
-        ? Optional.of(Reason.SYSTEM_MEMORY)
-        : Optional.empty();
   }
 
   private boolean hasAllNodes() {

@@ -198,10 +198,11 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
               + String.join(", ", health.removedRackResources()));
     }
 
-    // The spec is applied, so a lack of room changes only the reason and the conditions.
+    // The spec is applied, so a problem of the service changes only the reason and the conditions.
     return new PhaseCalculator(
         ClusterPhase.COMPLETED,
-        CapacityProblems.of(health.namespaces()).stream()
+        health.serviceProblems().stream()
+            .filter(Problem::needsPerson)
             .findFirst()
             .map(problem -> Problem.describe(List.of(problem)))
             .orElse("Cluster is healthy and stable"));

@@ -24,9 +24,21 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
             .filter(problem -> isNew(problem) && !hasOtherEvent(problem));
     Stream<Problem> ended =
         before.problems().stream()
-            .filter(problem -> hasEndEvent(problem) && !isOpen(problem, after));
+            .filter(
+                problem ->
+                    hasEndEvent(problem) && !isOpen(problem, after) && !stillLacksRoom(problem));
     return Stream.concat(byReason(started).map(this::start), byReason(ended).map(this::end))
         .toList();
+  }
+
+  /** A usage that falls because records are evicted is no recovery. */
+  private boolean stillLacksRoom(Problem problem) {
+    return problem.is(Category.CAPACITY)
+        && after.problems().stream()
+            .filter(other -> other.subject().equals(problem.subject()))
+            .anyMatch(
+                other ->
+                    other.reason() == Reason.RECORDS_EVICTED || other.is(Category.STOP_WRITES));
   }
 
   private boolean isNew(Problem problem) {

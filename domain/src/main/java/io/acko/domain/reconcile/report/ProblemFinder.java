@@ -42,7 +42,7 @@ final class ProblemFinder {
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
     planned.problem().ifPresent(all::add);
     all.addAll(DataProblems.of(input, pods, planned));
-    all.addAll(CapacityProblems.of(health.namespaces()));
+    all.addAll(health.serviceProblems());
     all.addAll(FeatureProblems.of(input));
     all.addAll(notes(input, health));
     all.addAll(failedExpansions(input.observed()));

@@ -43,6 +43,9 @@ public record StatusCalculator(String operatorVersion) {
   /** The longest delay of a minor status change. Several such changes then share one write. */
   static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(15);
 
+  /** The delay of figures that clients move, so that they cost at most two writes a minute. */
+  private static final Duration FIGURES_DELAY = Duration.ofSeconds(40);
+
   /** The delay at the start of a pod's migration, so that a short one shows its progress too. */
   private static final Duration PROGRESS_DELAY = Duration.ofSeconds(5);
 
@@ -161,7 +164,7 @@ public record StatusCalculator(String operatorVersion) {
 
   /**
    * Returns how long the write of a changed status may be delayed: zero for a significant change,
-   * and up to 15 seconds if only details differ.
+   * and up to 40 seconds if only details differ.
    */
   public static Duration debounce(ClusterStatus before, ClusterStatus next, StatusInput input) {
     if (!significantFields(before)
@@ -169,11 +172,11 @@ public record StatusCalculator(String operatorVersion) {
       return Duration.ZERO;
     }
     Duration delay = isEarlyInMigration(next, input.now()) ? PROGRESS_DELAY : DEBOUNCE_DELAY;
+    if (differsInFigures(before, next)) {
+      delay = FIGURES_DELAY;
+    }
     Duration age =
-        before
-            .lastReconcileTime()
-            .map(time -> Duration.between(time, input.now()))
-            .orElse(DEBOUNCE_DELAY);
+        before.lastReconcileTime().map(time -> Duration.between(time, input.now())).orElse(delay);
     return age.isNegative() || age.compareTo(delay) >= 0 ? Duration.ZERO : delay.minus(age);
   }
 
@@ -193,6 +196,16 @@ public record StatusCalculator(String operatorVersion) {
         .filter(stored -> next.trueCondition(stored.type()).isPresent())
         .ifPresent(stored -> conditions.put(stored.type(), stored));
     return next.toBuilder().conditions(conditions).build();
+  }
+
+  private static boolean differsInFigures(ClusterStatus before, ClusterStatus next) {
+    boolean atRest =
+        next.pods().equals(before.pods())
+            && next.migration().equals(before.migration())
+            && next.trueCondition(ConditionType.RECONCILING).isEmpty();
+    return atRest
+        && !(next.namespaces().equals(before.namespaces())
+            && next.problems().equals(before.problems()));
   }
 
   private static boolean isEarlyInMigration(ClusterStatus status, Instant now) {

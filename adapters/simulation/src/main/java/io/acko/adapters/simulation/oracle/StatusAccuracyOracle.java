@@ -14,6 +14,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServiceStatistic;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -26,6 +27,7 @@ import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Headline;
 import io.acko.domain.status.Member;
+import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -104,6 +106,10 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   private void requireShown(ClusterStatus status, ObservedCluster view) {
+    // No workload changes a setting by hand.
+    status
+        .problem(Reason.CONFIG_DRIFT)
+        .ifPresent(drift -> violations.report(this, "false drift: " + drift.message()));
     if (status.observedGeneration() > view.resource().generation()) {
       violations.report(this, "generation " + status.observedGeneration() + " was never observed");
     }
@@ -139,28 +145,33 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private void requireStopWritesShown(
       ClusterStatus status, Collection<Reading<AerospikeNodeInfo>> nodes) {
-    List<ObservedNamespace> namespaces =
-        nodes.stream()
-            .flatMap(node -> node.flatMap(AerospikeNodeInfo::namespaces).known().stream())
-            .flatMap(all -> all.values().stream())
-            .toList();
+    List<AerospikeNodeInfo> known = nodes.stream().flatMap(node -> node.known().stream()).toList();
     boolean shown = holds(status, ConditionType.STOP_WRITES);
-    if (namespaces.stream().anyMatch(one -> rejectsWrites(one, 0))
+    if (known.stream().anyMatch(one -> rejectsWrites(one, 0))
         && (!shown || holds(status, ConditionType.READY))) {
       violations.report(this, "Ready, or no StopWrites, although a namespace rejects writes");
     }
     if (shown
         && status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
-        && namespaces.stream().noneMatch(one -> rejectsWrites(one, 1))) {
+        && known.stream().noneMatch(one -> rejectsWrites(one, 1))) {
       violations.report(this, "StopWrites although every namespace accepts writes");
     }
   }
 
-  private static boolean rejectsWrites(ObservedNamespace namespace, int blocks) {
-    return namespace.stopWrites().is(true)
-        || namespace.clockSkewStopWrites().is(true)
-        || namespace.storage().hasAtMostWritableBlocks(blocks)
-        || !namespace.storage().fullSets().isEmpty();
+  /** Without a free block, a server still writes to its open blocks. */
+  private static boolean rejectsWrites(AerospikeNodeInfo node, int blocks) {
+    for (var entry : node.namespaces().known().orElseGet(TreeMap::new).entrySet()) {
+      ObservedNamespace namespace = entry.getValue();
+      boolean hasRejected =
+          node.service().value(entry.getKey(), ServiceStatistic.WRITE_ERRORS).orElse(0L) > 0;
+      if (namespace.stopWrites().is(true)
+          || namespace.clockSkewStopWrites().is(true)
+          || (hasRejected && namespace.storage().hasAtMostWritableBlocks(blocks))
+          || !namespace.storage().fullSets().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean holds(ClusterStatus status, ConditionType type) {

@@ -11,7 +11,10 @@ import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.oracle.NoFalseAlarmOracle;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.reconcile.report.NamespaceStatusCalculator;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -189,8 +192,18 @@ public final class Simulation implements OperatorListener {
     env.engine().run(RECONCILE_TIME);
   }
 
+  /** The first records of the client, and the end of an eviction, are reported with a delay. */
+  private boolean hasClientReportDue() {
+    ClusterStatus status =
+        env.user().cluster().map(one -> one.clusterStatus()).orElse(ClusterStatus.NONE);
+    long records = status.namespaces().values().stream().mapToLong(NamespaceStatus::records).sum();
+    return records < NamespaceStatusCalculator.EXACT_RECORDS
+        || status.problem(Reason.RECORDS_EVICTED).isPresent();
+  }
+
   /** Requires that the idle cluster causes no writes. */
   private void requireQuiet() {
+    env.engine().runUntil(() -> !hasClientReportDue(), IDLE_TIME);
     oracles.idempotence().setIdle(true);
     env.engine().run(isBrief() ? SHORT_IDLE_TIME : IDLE_TIME);
     oracles.idempotence().setIdle(false);

@@ -55,6 +55,8 @@ class FullNamespaceTest {
 
     assertThat(load.client().write("probe", "x", env.engine().now().toEpochMilli()))
         .isInstanceOf(DataPath.Write.Rejected.class);
+    assertThat(stopWrites()).isEmpty();
+    env.engine().run(Duration.ofSeconds(15));
     assertThat(stopWrites()).contains("OutOfFreeBlocks");
     addRoom("filesize", 1024 * MIB);
   }
@@ -65,7 +67,8 @@ class FullNamespaceTest {
     env.user().spec().pvcs(true).refill(true);
     start(JsonObject.build().put("filesize", 128 * MIB).build());
     env.aerospike().mesh().setRecordBytes(3 * MIB / 2);
-    env.engine().run(Duration.ofSeconds(15));
+    load.client().write("probe", "x", env.engine().now().toEpochMilli());
+env.engine().run(Duration.ofSeconds(15));
     assertThat(status().operatorState().disruption().outOfBlocks().get("test")).hasSize(2);
     requireIdle();
 

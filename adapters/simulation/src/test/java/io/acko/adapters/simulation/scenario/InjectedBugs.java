@@ -202,6 +202,7 @@ final class InjectedBugs {
         node.membership(),
         node.migrations(),
         node.host(),
+        node.service(),
         node.namespaces());
   }
 

@@ -101,6 +101,7 @@ final class SafetyBugs {
         new ObservedMigrations(
             new Reading.Known<>(true), new Reading.Known<>(0L), new Reading.Known<>(1L)),
         joined.host(),
+        joined.service(),
         joined.namespaces());
   }
 
@@ -119,6 +120,7 @@ final class SafetyBugs {
             new Reading.Known<>(new ClusterStableResponse.Stable(size, key))),
         node.migrations(),
         node.host(),
+        node.service(),
         node.namespaces().map(namespaces -> everywhere(namespaces, size)));
   }
 

@@ -57,6 +57,7 @@ public final class DataPath {
     if (master.node().stopsWrites(master.namespace())
         || master.node().stopsWritesForClockSkew(master.namespace())
         || master.node().isOutOfBlocks(master.namespace())) {
+      master.countWriteError();
       return new Write.Rejected(Write.STOPPED);
     }
     master.workload().served(RequestRates.Kind.WRITE, master.node().tick(now));
@@ -69,8 +70,10 @@ public final class DataPath {
     StoredRecord record = new StoredRecord(set, value, generation, time, expiresAt);
     boolean expires = master.node().setting(master.namespace(), "nsup-period") > 0;
     if (master.isTruncated(record) || !(ttl.isZero() || expires)) {
+      master.countWriteError();
       return new Write.Rejected(Write.FORBIDDEN);
     }
+    master.countWrite();
     return replicate(partition, generation, copy -> copy.put(name, record));
   }
 

@@ -16,6 +16,8 @@ public final class NodeNamespace {
   private final RequestRates workload = new RequestRates();
   private @Nullable PartitionTable partitionTable;
   private long deletes;
+  private long writes;
+  private long writeErrors;
   private long expired;
   private long evicted;
 
@@ -108,6 +110,24 @@ public final class NodeNamespace {
         .filter(time -> time != StoredRecord.NEVER)
         .sorted()
         .toList();
+  }
+
+  /** Returns the client writes that this master has accepted since the process started. */
+  public long writes() {
+    return writes;
+  }
+
+  /** Returns the client writes that this master has rejected since the process started. */
+  public long writeErrors() {
+    return writeErrors;
+  }
+
+  void countWrite() {
+    writes++;
+  }
+
+  void countWriteError() {
+    writeErrors++;
   }
 
   void countDelete() {

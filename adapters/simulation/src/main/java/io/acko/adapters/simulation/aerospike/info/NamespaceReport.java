@@ -34,6 +34,8 @@ final class NamespaceReport {
           "smd_evict_void_time",
           "truncate_lut",
           "client_delete_success",
+          "client_write_success",
+          "client_write_error",
           "index_used_bytes",
           "data_total_bytes",
           "data_used_bytes",
@@ -126,6 +128,8 @@ final class NamespaceReport {
             Math.max(0, server.evictionCutoff(nodeNamespace.namespace()) / 1_000 - EPOCH))
         .set("truncate_lut", nodeNamespace.truncationMark(""))
         .set("client_delete_success", nodeNamespace.deletes())
+        .set("client_write_success", nodeNamespace.writes())
+        .set("client_write_error", nodeNamespace.writeErrors())
         .set("index_used_bytes", (long) objects.all() * A_RECORD)
         .set("data_total_bytes", room.total())
         .set("data_used_bytes", room.used())

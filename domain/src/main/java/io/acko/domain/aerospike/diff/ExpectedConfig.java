@@ -1,0 +1,105 @@
+package io.acko.domain.aerospike.diff;
+
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.aerospike.parameter.ConfigParameter;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The values that a server reports for its dynamic parameters if nobody has changed them. */
+public final class ExpectedConfig {
+  /** The operator itself changes the first two on running servers. An MTU of 0 is computed. */
+  private static final Set<String> NOT_COMPARED =
+      Set.of("min-cluster-size", "replication-factor", "mtu");
+
+  private static final String SET = "namespace/set";
+
+  /** How the server prints -1 in an unsigned parameter. */
+  private static final String UNSIGNED_MINUS_ONE = "4294967295";
+
+  private record Value(String key, String text, boolean isDefault) {}
+
+  private final FlattenedConfig config;
+  private final ParameterTable table;
+  private final List<ConfigParameter> dynamic;
+  private final Map<String, List<Value>> bySection = new TreeMap<>();
+  private final List<Value> ofUnlistedSet;
+
+  /** Takes the values of the file, and the constant defaults for what it omits. */
+  public ExpectedConfig(ConfFile conf, ParameterTable table) {
+    this.config = FlattenedConfig.of(conf, table);
+    this.table = table;
+    this.dynamic =
+        table.parameters().stream()
+            .filter(one -> one.isDynamic(/* backed= */ true) && !one.isEnterpriseOnly())
+            .filter(one -> !NOT_COMPARED.contains(one.name()))
+            .toList();
+    this.ofUnlistedSet = values(new SectionPath(SET, List.of()), "");
+    for (SectionPath path : config.sections()) {
+      String namespace = RunningConfig.namespace(path.label("namespace"));
+      switch (path.context()) {
+        case "service" -> add(RunningConfig.SERVICE, path, "");
+        case "network/heartbeat" -> add(RunningConfig.NETWORK, path, "heartbeat.");
+        case "network/fabric" -> add(RunningConfig.NETWORK, path, "fabric.");
+        case "namespace" -> add(namespace, path, "");
+        case "namespace/storage-engine-memory", "namespace/storage-engine-device" ->
+            add(namespace, path, "storage-engine.");
+        case "namespace/geo2dsphere-within" -> add(namespace, path, "geo2dsphere-within.");
+        case SET -> add(namespace + "/" + path.label("set"), path, "");
+        default -> {}
+      }
+    }
+  }
+
+  /** Describes each reported value that differs, together with the expected one. */
+  public List<String> differences(RunningConfig running) {
+    List<String> differences = new ArrayList<>();
+    for (String section : running.sections().keySet()) {
+      boolean isSet = section.indexOf('/') != section.lastIndexOf('/');
+      for (Value expected : bySection.getOrDefault(section, isSet ? ofUnlistedSet : List.of())) {
+        String actual = running.text(section, expected.key()).orElse(expected.text());
+        if (!signed(actual).equalsIgnoreCase(signed(expected.text()))) {
+          differences.add(
+              "%s %s in %s, but the spec has %s%s"
+                  .formatted(
+                      expected.key(),
+                      actual,
+                      section.replaceFirst("/", " "),
+                      expected.isDefault() ? "the default " : "",
+                      expected.text()));
+        }
+      }
+    }
+    return differences;
+  }
+
+  private static String signed(String value) {
+    return value.equals(UNSIGNED_MINUS_ONE) ? "-1" : value;
+  }
+
+  private void add(String section, SectionPath path, String prefix) {
+    bySection.computeIfAbsent(section, _ -> new ArrayList<>()).addAll(values(path, prefix));
+  }
+
+  private List<Value> values(SectionPath path, String prefix) {
+    List<Value> values = new ArrayList<>();
+    for (ConfigParameter parameter : dynamic) {
+      if (!parameter.context().equals(path.context())) {
+        continue;
+      }
+      ParameterKey key = new ParameterKey(path, parameter.name());
+      // A newer server may have other defaults, and clients can create the index of a set.
+      boolean hasKnownDefault = !table.isOutdated() && !parameter.name().equals("enable-index");
+      if (config.has(key) || hasKnownDefault) {
+        ChangeClassifier.effective(config, key, parameter)
+            .ifPresent(
+                text -> values.add(new Value(prefix + parameter.name(), text, !config.has(key))));
+      }
+    }
+    return values;
+  }
+}

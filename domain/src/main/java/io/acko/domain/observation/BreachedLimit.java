@@ -1,0 +1,54 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.status.Reason;
+import java.util.Optional;
+
+/**
+ * A stop-writes limit that a namespace has reached on one node. The server checks these limits
+ * every ten seconds, so {@code stop_writes} follows later.
+ *
+ * @param figure the usage and the limit, as a clause
+ */
+public record BreachedLimit(Reason reason, String figure, String remedy) {
+  /** Returns the first limit that is reached. */
+  public static Optional<BreachedLimit> of(
+      ObservedStorageUsage storage, AerospikeProcessInfo host) {
+    int used = storage.usedPercent().known().orElse(0);
+    int usedLimit = storage.usedPercentLimit().known().orElse(0);
+    if (usedLimit > 0 && used >= usedLimit) {
+      return Optional.of(
+          new BreachedLimit(
+              Reason.DATA_USED_PCT,
+              used + "% of its storage is used, and stop-writes-used-pct is " + usedLimit,
+              storage.howToEnlarge()));
+    }
+    int free = storage.availablePercent().known().orElse(100);
+    int freeLimit = storage.availablePercentLimit().known().orElse(0);
+    if (free < freeLimit) {
+      return Optional.of(
+          new BreachedLimit(
+              Reason.DATA_AVAIL_PCT,
+              free + "% of its blocks are free, and stop-writes-avail-pct is " + freeLimit,
+              storage.howToEnlarge()));
+    }
+    if (storage.indexesPercent() >= 100) {
+      return Optional.of(
+          new BreachedLimit(
+              Reason.INDEXES_MEMORY_BUDGET,
+              storage.describeIndexes(),
+              Reason.INDEXES_MEMORY_BUDGET.action()));
+    }
+    int headroom = storage.memoryHeadroom(host.freeMemoryPercent());
+    if (headroom < 0) {
+      int limit = storage.systemMemoryPercentLimit().known().orElseThrow();
+      return Optional.of(
+          new BreachedLimit(
+              Reason.SYSTEM_MEMORY,
+              (limit - headroom)
+                  + "% of the memory is used, and stop-writes-sys-memory-pct is "
+                  + limit,
+              Reason.SYSTEM_MEMORY.action()));
+    }
+    return Optional.empty();
+  }
+}

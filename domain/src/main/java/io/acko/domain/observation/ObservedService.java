@@ -1,0 +1,27 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.json.ImmutableSortedMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What a node reports about the requests of its clients, and the limits that apply to them.
+ *
+ * @param statistics by namespace, or {@link #NODE}; an unknown one is absent
+ */
+public record ObservedService(
+    SortedMap<String, Map<ServiceStatistic, Long>> statistics, RunningConfig config) {
+  /** Stands for the whole node in place of a namespace. */
+  public static final String NODE = "";
+
+  public ObservedService {
+    statistics = ImmutableSortedMap.copyOf(statistics);
+  }
+
+  /** Returns a statistic; empty if it is unknown. */
+  public Optional<Long> value(String namespace, ServiceStatistic statistic) {
+    return Optional.ofNullable(statistics.get(namespace)).map(all -> all.get(statistic));
+  }
+}

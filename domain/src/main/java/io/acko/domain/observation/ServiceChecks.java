@@ -1,0 +1,361 @@
+package io.acko.domain.observation;
+
+import static io.acko.domain.observation.ServiceStatistic.BATCH_BUFFERS;
+import static io.acko.domain.observation.ServiceStatistic.BATCH_ERRORS;
+import static io.acko.domain.observation.ServiceStatistic.CONNECTIONS;
+import static io.acko.domain.observation.ServiceStatistic.EVICTED;
+import static io.acko.domain.observation.ServiceStatistic.EXPLAINED_WRITE_ERRORS;
+import static io.acko.domain.observation.ServiceStatistic.FORBIDDEN;
+import static io.acko.domain.observation.ServiceStatistic.KEY_BUSY;
+import static io.acko.domain.observation.ServiceStatistic.LONG_QUERIES;
+import static io.acko.domain.observation.ServiceStatistic.READ_ERRORS;
+import static io.acko.domain.observation.ServiceStatistic.RECORD_TOO_BIG;
+import static io.acko.domain.observation.ServiceStatistic.SETS;
+import static io.acko.domain.observation.ServiceStatistic.UDF_ERRORS;
+import static io.acko.domain.observation.ServiceStatistic.WRITES;
+import static io.acko.domain.observation.ServiceStatistic.WRITE_ERRORS;
+import static io.acko.domain.observation.ServiceStatistic.WRITE_QUEUE;
+
+import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds each way in which one node, or one namespace on it, refuses requests or drops records
+ * because of its own state or configuration (servers 8.0 and 8.1).
+ */
+final class ServiceChecks {
+  /** How long a fault outlasts its evidence, so that an intermittent one is reported once. */
+  private static final Duration HOLD = Duration.ofMinutes(5);
+
+  private static final int CONNECTIONS_WARNING_PERCENT = 80;
+
+  /** A fault of the connections ends at once this many percentage points below its start. */
+  private static final int CONNECTIONS_HYSTERESIS = 5;
+
+  /** Any busy cluster has a few collisions on a key, and clients repeat those requests. */
+  private static final int MIN_BUSY_KEYS = 100;
+
+  private static final int MAX_SETS = 4095;
+  private static final int MAX_NAMED_SETS = 3;
+
+  private final ObservedCluster observed;
+  private final ServiceState previous;
+  private final String pod;
+  private final String namespace;
+  private final Instant now;
+  private final AerospikeNodeInfo node;
+  private final Optional<AerospikeNodeInfo> last;
+  private final RunningConfig config;
+  private final String section;
+
+  /** Requests also fail while a node joins or leaves, which says nothing about a limit. */
+  private final boolean changesMembers;
+
+  private final List<ServiceFault> faults = new ArrayList<>();
+
+  ServiceChecks(
+      ObservedCluster observed,
+      ServiceState previous,
+      String pod,
+      String namespace,
+      boolean steady,
+      Instant now) {
+    this.observed = observed;
+    this.previous = previous;
+    this.pod = pod;
+    this.namespace = namespace;
+    this.now = now;
+    this.node = observed.node(pod).known().orElseThrow();
+    this.last = Optional.ofNullable(previous.readings().get(pod));
+    this.config = node.service().config();
+    this.section =
+        namespace.equals(ObservedService.NODE)
+            ? RunningConfig.SERVICE
+            : RunningConfig.namespace(namespace);
+    boolean sameKey =
+        last.map(one -> one.membership().key()).equals(Optional.of(node.membership().key()));
+    this.changesMembers = !steady || !previous.isSteady() || !sameKey;
+  }
+
+  List<ServiceFault> run() {
+    if (namespace.equals(ObservedService.NODE)) {
+      connections();
+      batchesAndQueries();
+      return faults;
+    }
+    ObservedNamespace state =
+        node.namespaces().known().map(all -> all.get(namespace)).orElseThrow();
+    stopWrites(state);
+    freeBlocks(state.storage());
+    sets(state.storage());
+    disks(state.storage());
+    ttls(state);
+    evictions(state.storage());
+    requestLimits();
+    return faults;
+  }
+
+  private void connections() {
+    long limit = config.limit(section, "proto-fd-max");
+    if (limit == 0) {
+      return;
+    }
+    long percent = 100 * value(CONNECTIONS) / limit;
+    String figure = percent + "% of the " + limit + " connections of proto-fd-max are in use";
+    if (percent >= 100 - CONNECTIONS_HYSTERESIS) {
+      hold(Reason.CONNECTIONS_REFUSED, percent >= 100, figure);
+    }
+    if (faults.isEmpty() && percent >= CONNECTIONS_WARNING_PERCENT - CONNECTIONS_HYSTERESIS) {
+      hold(Reason.CONNECTIONS_NEAR_LIMIT, percent >= CONNECTIONS_WARNING_PERCENT, figure);
+    }
+  }
+
+  private void batchesAndQueries() {
+    long threads = config.limit(section, "query-threads-limit");
+    if (threads > 0 && value(LONG_QUERIES) > 0) {
+      hold(
+          Reason.QUERY_LIMIT,
+          value(LONG_QUERIES) >= threads,
+          "long queries have used all " + threads + " threads of query-threads-limit");
+    }
+    if (value(BATCH_ERRORS) == 0) {
+      return;
+    }
+    boolean fail = !changesMembers && rise(BATCH_ERRORS) > 0;
+    boolean full =
+        config.text(section, "batch-max-buffers-per-queue").isPresent()
+            && value(BATCH_BUFFERS) >= config.limit(section, "batch-max-buffers-per-queue");
+    hold(
+        Reason.BATCH_QUEUES_FULL,
+        fail && full,
+        failed(BATCH_ERRORS, "batches", "batch-max-buffers-per-queue"));
+    if (config.limit(section, "batch-max-requests") > 0) {
+      hold(
+          Reason.BATCH_TOO_LARGE,
+          fail && !full,
+          failed(BATCH_ERRORS, "batches", "batch-max-requests"));
+    }
+  }
+
+  private void stopWrites(ObservedNamespace state) {
+    if (state.clockSkewStopWrites().is(true)) {
+      String skew =
+          node.host().clockSkew().known().map(one -> one.toSeconds() + " s").orElse("too large");
+      add(Reason.CLOCK_SKEW, "the clock skew is " + skew);
+    }
+    if (!state.stopWrites().is(true)) {
+      return;
+    }
+    Optional<BreachedLimit> breached = BreachedLimit.of(state.storage(), node.host());
+    if (breached.isPresent()) {
+      BreachedLimit limit = breached.get();
+      faults.add(
+          new ServiceFault(limit.reason(), pod, namespace, limit.figure(), limit.remedy(), now));
+      return;
+    }
+    // The usage has fallen since the server checked its limits.
+    Stream.of(
+            Reason.DATA_USED_PCT,
+            Reason.DATA_AVAIL_PCT,
+            Reason.INDEXES_MEMORY_BUDGET,
+            Reason.SYSTEM_MEMORY)
+        .flatMap(reason -> previous.fault(reason, pod, namespace).stream())
+        .findFirst()
+        .ifPresentOrElse(
+            faults::add, () -> add(Reason.LIMIT_REACHED, Reason.LIMIT_REACHED.meaning()));
+  }
+
+  /**
+   * No statistic has the room left in open blocks, so only failed writes show that they are full.
+   */
+  private void freeBlocks(ObservedStorageUsage storage) {
+    // Clients fill a single block that defragmentation has freed within moments.
+    if (!faults.isEmpty() || !storage.hasAtMostWritableBlocks(1)) {
+      return;
+    }
+    boolean none = storage.hasAtMostWritableBlocks(0);
+    boolean fails =
+        last.isPresent() ? writesFail() : value(WRITE_ERRORS) > value(EXPLAINED_WRITE_ERRORS);
+    boolean noWriteSince =
+        previous.fault(Reason.OUT_OF_FREE_BLOCKS, pod, namespace).isPresent() && rise(WRITES) == 0;
+    String figure = "it is out of free blocks, and " + usage(storage);
+    String remedy = storage.howToEnlarge() + "; if the restart waits, add nodes";
+    if (value(WRITE_ERRORS) > 0) {
+      hold(Reason.OUT_OF_FREE_BLOCKS, none && (fails || noWriteSince), figure, remedy, HOLD);
+    }
+    if (faults.isEmpty()) {
+      hold(Reason.LAST_BLOCKS_IN_USE, none && !changesMembers, figure, remedy, HOLD);
+    }
+  }
+
+  private void sets(ObservedStorageUsage storage) {
+    if (!storage.fullSets().isEmpty()) {
+      add(
+          Reason.SET_QUOTA,
+          storage.fullSets().entrySet().stream()
+              .limit(MAX_NAMED_SETS)
+              .map(set -> "set " + set.getKey() + " has reached " + set.getValue())
+              .collect(Collectors.joining(", ")));
+    }
+    if (value(SETS) >= MAX_SETS) {
+      add(Reason.SET_LIMIT, "it has all " + MAX_SETS + " sets that a server allows");
+    }
+  }
+
+  private void disks(ObservedStorageUsage storage) {
+    long blocks =
+        (storage.files() + storage.devices())
+            * config.limit(section, "storage-engine.max-write-cache")
+            / ObservedStorageUsage.BLOCK_BYTES;
+    if (blocks > 0 && value(WRITE_ERRORS) > 0) {
+      // The queues omit the block that each disk is writing.
+      boolean full = value(WRITE_QUEUE) + storage.files() + storage.devices() >= blocks;
+      hold(
+          Reason.DEVICE_OVERLOAD,
+          full && writesFail(),
+          "its write queue has reached the " + blocks + " blocks of max-write-cache");
+    }
+    if (value(READ_ERRORS) > 0) {
+      hold(
+          Reason.DEVICE_READ_ERRORS,
+          rise(READ_ERRORS) > 0,
+          value(READ_ERRORS) + " reads have failed since the server started");
+    }
+  }
+
+  /** The server counts a refused TTL together with errors such as "key exists". */
+  private void ttls(ObservedNamespace state) {
+    if (value(WRITE_ERRORS) == 0
+        || !config.has(section, "nsup-period", "0")
+        || config.has(section, "allow-ttl-without-nsup", "true")) {
+      return;
+    }
+    boolean hasOtherCause =
+        Stream.concat(faults.stream(), previous.faults().stream())
+            .anyMatch(
+                one ->
+                    one.namespace().equals(namespace)
+                        && (one.stopsWrites() || one.reason() == Reason.DEVICE_OVERLOAD));
+    boolean neverStored = state.objects().is(0L) && value(WRITES) == 0;
+    hold(
+        neverStored ? Reason.TTL_WRITES_REFUSED : Reason.TTL_WRITES_DISABLED,
+        writesFail() && !changesMembers && !hasOtherCause,
+        failed(WRITE_ERRORS, "writes", "nsup-period"));
+  }
+
+  private void evictions(ObservedStorageUsage storage) {
+    if (value(EVICTED) == 0 || observed.spec().lifecycle().cacheNamespaces().contains(namespace)) {
+      return;
+    }
+    Optional<Long> data = storage.evictionThreshold(CapacitySetting.EVICT_USED);
+    Optional<Long> indexes = storage.evictionThreshold(CapacitySetting.EVICT_INDEXES_MEMORY);
+    long dataLeft =
+        data.map(limit -> limit - storage.usedPercent().known().orElse(0)).orElse(Long.MAX_VALUE);
+    String figure = value(EVICTED) + " were evicted since the server started";
+    String remedy = Reason.RECORDS_EVICTED.action();
+    if (indexes.isPresent() && indexes.get() - storage.indexesPercent() < dataLeft) {
+      figure +=
+          ", " + storage.describeIndexes() + ", and evict-indexes-memory-pct is " + indexes.get();
+    } else if (data.isPresent()) {
+      figure += ", " + usage(storage) + ", and evict-used-pct is " + data.get();
+    } else {
+      remedy = "remove the eviction cutoff with asinfo -v eviction-reset:namespace=" + namespace;
+    }
+    // The server evicts once per period.
+    Duration period =
+        Duration.ofSeconds(Math.min(config.limit(section, "nsup-period"), Integer.MAX_VALUE));
+    hold(Reason.RECORDS_EVICTED, rise(EVICTED) > 0, figure, remedy, HOLD.plus(period));
+  }
+
+  private void requestLimits() {
+    if (value(KEY_BUSY) > 0 && config.limit(section, "transaction-pending-limit") > 0) {
+      boolean many = rise(KEY_BUSY) >= Math.max(MIN_BUSY_KEYS, rise(WRITES) / 100);
+      hold(
+          Reason.HOT_KEY,
+          many && !changesMembers,
+          failed(KEY_BUSY, "requests", "transaction-pending-limit"));
+    }
+    if (value(RECORD_TOO_BIG) > 0) {
+      hold(
+          Reason.RECORD_TOO_BIG,
+          rise(RECORD_TOO_BIG) > 0,
+          failed(RECORD_TOO_BIG, "writes", "max-record-size"));
+    }
+    for (String parameter : List.of("reject-non-xdr-writes", "reject-xdr-writes")) {
+      if (value(FORBIDDEN) > 0 && config.has(section, parameter, "true")) {
+        hold(
+            Reason.WRITES_DISABLED,
+            rise(FORBIDDEN) > 0,
+            failed(FORBIDDEN, "writes", parameter),
+            "set " + parameter + " to false",
+            HOLD);
+      }
+    }
+    if (value(UDF_ERRORS) > 0
+        && config.has(RunningConfig.SERVICE, "disable-udf-execution", "true")) {
+      hold(
+          Reason.UDFS_DISABLED,
+          rise(UDF_ERRORS) > 0,
+          value(UDF_ERRORS)
+              + " calls have failed since the server started, and disable-udf-execution is true");
+    }
+  }
+
+  /** Reports a state that the server itself keeps. */
+  private void add(Reason reason, String figure) {
+    faults.add(new ServiceFault(reason, pod, namespace, figure, reason.action(), now));
+  }
+
+  private void hold(Reason reason, boolean seen, String figure) {
+    hold(reason, seen, figure, reason.action(), HOLD);
+  }
+
+  /** Reports a fault that is seen now, or was seen within the duration. */
+  private void hold(Reason reason, boolean seen, String figure, String remedy, Duration duration) {
+    boolean inherited =
+        last.isEmpty()
+            && observed.status().problems().stream()
+                .anyMatch(one -> one.reason() == reason && one.subject().equals(namespace));
+    Optional<Instant> lastSeen =
+        seen || inherited
+            ? Optional.of(now)
+            : previous.fault(reason, pod, namespace).map(ServiceFault::lastSeen);
+    if (lastSeen.isPresent()
+        && Duration.between(lastSeen.get(), now).abs().compareTo(duration) < 0) {
+      faults.add(new ServiceFault(reason, pod, namespace, figure, remedy, lastSeen.get()));
+    }
+  }
+
+  private boolean writesFail() {
+    return rise(WRITE_ERRORS) > rise(EXPLAINED_WRITE_ERRORS);
+  }
+
+  private long value(ServiceStatistic statistic) {
+    return node.service().value(namespace, statistic).orElse(0L);
+  }
+
+  /** Returns the increase since the last reading; 0 without one. A restart resets a counter. */
+  private long rise(ServiceStatistic counter) {
+    long current = value(counter);
+    long before = last.flatMap(one -> one.service().value(namespace, counter)).orElse(current);
+    return current < before ? current : current - before;
+  }
+
+  private String failed(ServiceStatistic counter, String requests, String parameter) {
+    return "%s %s have failed since the server started, and %s is %s"
+        .formatted(
+            value(counter), requests, parameter, config.text(section, parameter).orElse("unknown"));
+  }
+
+  private static String usage(ObservedStorageUsage storage) {
+    return storage.usedPercent().known().map(used -> used + "%").orElse("an unknown part")
+        + " of its storage is used";
+  }
+}

@@ -1,0 +1,98 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The faults of all servers of a cluster, and the readings from which their counters rise.
+ *
+ * <p>It is not persisted, because counters would cost a status write per reading. A new operator
+ * process continues the faults that the status has.
+ *
+ * @param readings the last response of each pod
+ * @param isSteady whether all pods were ready and formed a stable cluster
+ * @param at when the nodes had answered
+ */
+public record ServiceState(
+    List<ServiceFault> faults,
+    SortedMap<String, AerospikeNodeInfo> readings,
+    boolean isSteady,
+    Instant at) {
+  /** The state before the first reading. */
+  public static final ServiceState NONE =
+      new ServiceState(List.of(), Collections.emptySortedMap(), false, Instant.EPOCH);
+
+  public ServiceState {
+    faults = List.copyOf(faults);
+    readings = ImmutableSortedMap.copyOf(readings);
+  }
+
+  /** Returns the state that follows this one. */
+  ServiceState after(ObservedCluster observed, Instant now) {
+    boolean steady = observed.pods().stream().allMatch(pod -> isStable(observed, pod));
+    List<ServiceFault> found = new ArrayList<>();
+    SortedMap<String, AerospikeNodeInfo> read = new TreeMap<>();
+    for (ObservedPod pod : observed.pods()) {
+      String name = pod.name();
+      if (observed.node(name) instanceof Reading.Known(var node)) {
+        read.put(name, node);
+        for (String namespace : node.service().statistics().keySet()) {
+          found.addAll(new ServiceChecks(observed, this, name, namespace, steady, now).run());
+        }
+      } else {
+        Optional.ofNullable(readings.get(name)).ifPresent(last -> read.put(name, last));
+        found.addAll(ofSilentPod(observed.status(), name, now));
+      }
+    }
+    return new ServiceState(found, read, steady, now);
+  }
+
+  /** Returns a fault of a namespace on a pod. */
+  public Optional<ServiceFault> fault(Reason reason, String pod, String namespace) {
+    return faults.stream()
+        .filter(
+            one ->
+                one.reason() == reason
+                    && one.pod().equals(pod)
+                    && one.namespace().equals(namespace))
+        .findFirst();
+  }
+
+  /** A fault is not known to have ended on a pod that does not respond. */
+  private List<ServiceFault> ofSilentPod(ClusterStatus status, String pod, Instant now) {
+    if (readings.containsKey(pod)) {
+      return faults.stream().filter(fault -> fault.pod().equals(pod)).toList();
+    }
+    List<ServiceFault> stored = new ArrayList<>();
+    status
+        .namespaces()
+        .forEach(
+            (name, namespace) -> {
+              if (namespace.stopWritesPods().contains(pod)) {
+                Reason reason = namespace.stopWrites().orElse(Reason.LIMIT_REACHED);
+                stored.add(
+                    new ServiceFault(reason, pod, name, reason.meaning(), reason.action(), now));
+              }
+            });
+    return stored;
+  }
+
+  private static boolean isStable(ObservedCluster observed, ObservedPod pod) {
+    return pod.isServerReady()
+        && !pod.terminating()
+        && observed
+            .node(pod.name())
+            .flatMap(node -> node.membership().stability())
+            .map(ClusterStableResponse.Stable.class::isInstance)
+            .is(true);
+  }
+}

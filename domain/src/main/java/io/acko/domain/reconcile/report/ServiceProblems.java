@@ -1,0 +1,187 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ExpectedConfig;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedService;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.observation.ServiceFault;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Describes the servers that refuse requests, drop records, may soon do so, or differ from the
+ * spec.
+ */
+final class ServiceProblems {
+  private static final int MAX_DIFFERENCES = 10;
+
+  private ServiceProblems() {}
+
+  /** Returns one problem per cause and namespace, most urgent first. */
+  static List<Problem> of(
+      ObservedCluster observed,
+      SortedMap<String, NamespaceStatus> namespaces,
+      boolean changesConfig) {
+    List<Problem> problems = new ArrayList<>();
+    observed.aerospike().service().faults().stream()
+        .collect(
+            Collectors.groupingBy(
+                fault -> fault.reason().text() + "/" + fault.namespace(),
+                TreeMap::new,
+                Collectors.toList()))
+        .values()
+        .forEach(faults -> problems.add(describe(faults)));
+    namespaces.forEach(
+        (name, status) ->
+            status
+                .warning()
+                .ifPresent(reason -> problems.add(lowCapacity(observed, name, status, reason))));
+    if (!changesConfig) {
+      drift(observed).ifPresent(problems::add);
+    }
+    return problems.stream().sorted(Problem.BY_URGENCY).toList();
+  }
+
+  /** Names all pods, with the figure of the first. */
+  private static Problem describe(List<ServiceFault> faults) {
+    ServiceFault first = faults.getFirst();
+    String subject =
+        first.namespace().equals(ObservedService.NODE)
+            ? ""
+            : "Namespace " + first.namespace() + " ";
+    String pods =
+        faults.stream().map(ServiceFault::pod).distinct().collect(Collectors.joining(", "));
+    String source =
+        faults.stream().allMatch(one -> one.figure().equals(first.figure()))
+            ? ""
+            : " (" + first.pod() + ")";
+    return new Problem(
+            first.reason(),
+            first.namespace(),
+            subject + effect(first) + " on " + pods + ": " + first.figure() + source)
+        .withAction(first.remedy());
+  }
+
+  private static String effect(ServiceFault fault) {
+    return switch (fault.reason()) {
+      case CONNECTIONS_REFUSED -> "New connections are refused";
+      case RECORDS_EVICTED -> "evicts records before they expire";
+      case DEVICE_READ_ERRORS -> "cannot read its storage";
+      case DEVICE_OVERLOAD -> "refuses writes that its disk is too slow for";
+      case TTL_WRITES_REFUSED -> "refuses writes with a TTL";
+      case WRITES_DISABLED -> "refuses writes";
+      case UDFS_DISABLED -> "refuses UDFs";
+      case RECORD_TOO_BIG -> "refuses large records";
+      case HOT_KEY -> "refuses requests for a busy key";
+      case SET_LIMIT -> "refuses new sets";
+      case QUERY_LIMIT -> "New long queries are refused";
+      case BATCH_QUEUES_FULL -> "Batches are refused";
+      case BATCH_TOO_LARGE -> "Large batches are refused";
+      case CONNECTIONS_NEAR_LIMIT -> "Few connections are left";
+      case LAST_BLOCKS_IN_USE -> "will reject writes when its open blocks are full";
+      case TTL_WRITES_DISABLED -> "accepts no TTLs";
+      default -> fault.stopsWrites() ? "is in stop-writes" : "refuses requests";
+    };
+  }
+
+  /** Gives the figure and the remedy of the storage or of the indexes, whichever is fuller. */
+  private static Problem lowCapacity(
+      ObservedCluster observed, String name, NamespaceStatus status, Reason reason) {
+    String start =
+        "Namespace "
+            + name
+            + (reason == Reason.NO_ROOM_FOR_NODE_LOSS
+                ? " would reach stop-writes after the loss of one node: "
+                : " is nearly full: ");
+    Problem ofStorage =
+        new Problem(
+            reason,
+            name,
+            start
+                + status.usedPercent()
+                + "% of its storage is used, and the limit is "
+                + status.limitPercent()
+                + "%");
+    Optional<ObservedStorageUsage> fullest =
+        observed.aerospike().nodes().values().stream()
+            .flatMap(
+                node ->
+                    node
+                        .flatMap(AerospikeNodeInfo::namespaces)
+                        .known()
+                        .map(all -> all.get(name))
+                        .stream())
+            .map(ObservedNamespace::storage)
+            .max(
+                Comparator.comparingInt(ObservedStorageUsage::indexesPercent)
+                    .thenComparingInt(one -> one.usedPercent().known().orElse(0)));
+    if (fullest.isEmpty()) {
+      return observed.status().problems().stream()
+          .filter(ofStorage::isSameAs)
+          .findFirst()
+          .orElse(ofStorage);
+    }
+    ObservedStorageUsage storage = fullest.get();
+    boolean indexesAreFuller =
+        storage.indexesPercent() * status.limitPercent() > 100 * status.usedPercent();
+    if (reason == Reason.INDEXES_NEARLY_FULL
+        || (reason == Reason.NO_ROOM_FOR_NODE_LOSS && indexesAreFuller)) {
+      return new Problem(reason, name, start + storage.describeIndexes())
+          .withAction(Reason.INDEXES_NEARLY_FULL.action());
+    }
+    return ofStorage.withAction(storage.howToEnlarge() + ", or add nodes");
+  }
+
+  private static Optional<Problem> drift(ObservedCluster observed) {
+    SortedMap<String, List<String>> podsByDifference = new TreeMap<>();
+    for (Rack rack : observed.spec().racks()) {
+      List<ObservedPod> pods =
+          observed.pods().stream()
+              .filter(pod -> pod.rack() == rack.id() && pod.isServerReady())
+              .toList();
+      if (pods.isEmpty()) {
+        continue;
+      }
+      ExpectedConfig expected =
+          ServerConfig.of(observed.spec(), rack).expected(observed.names(), observed.spec());
+      for (ObservedPod pod : pods) {
+        for (String difference :
+            observed
+                .node(pod.name())
+                .known()
+                .map(node -> expected.differences(node.service().config()))
+                .orElse(List.of())) {
+          podsByDifference.computeIfAbsent(difference, _ -> new ArrayList<>()).add(pod.name());
+        }
+      }
+    }
+    if (podsByDifference.isEmpty()) {
+      return Optional.empty();
+    }
+    String shown =
+        podsByDifference.entrySet().stream()
+            .limit(MAX_DIFFERENCES)
+            .map(
+                one ->
+                    String.join(", ", one.getValue())
+                        + (one.getValue().size() == 1 ? " runs " : " run ")
+                        + one.getKey())
+            .collect(Collectors.joining("; "));
+    int more = podsByDifference.size() - MAX_DIFFERENCES;
+    return Optional.of(
+        new Problem(Reason.CONFIG_DRIFT, more > 0 ? shown + "; and " + more + " more" : shown));
+  }
+}
