@@ -25,6 +25,7 @@ class DomainLayersTest {
           "observation",
           "plan",
           "state",
+          "capacity",
           "disruption",
           "admission",
           "manifest",

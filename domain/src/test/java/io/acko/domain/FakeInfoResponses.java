@@ -42,6 +42,7 @@ public final class FakeInfoResponses {
     set("statistics/cluster_clock_skew_stop_writes_sec", "20");
     set("statistics/cluster_clock_skew_ms", "3");
     set("statistics/system_free_mem_pct", "89");
+    set("statistics/system_free_mem_kbytes", "89000000");
     set("statistics/migrate_allowed", "true");
     set("statistics/migrate_partitions_remaining", "0");
     set("cluster-stable", key);
@@ -63,8 +64,13 @@ public final class FakeInfoResponses {
     set(at + "migrate_rx_partitions_remaining", "0");
     set(at + "clock_skew_stop_writes", "false");
     set(at + "stop_writes", "false");
-    set(at + "data_total_bytes", "1000000");
-    set(at + "data_used_bytes", "100000");
+    set(at + "data_total_bytes", "1000000000");
+    set(at + "data_used_bytes", "100000000");
+    set(at + "index_used_bytes", "64000");
+    set(at + "non_expirable_objects", "0");
+    set(at + "storage-engine", "memory");
+    set(at + "set_index_used_bytes", "0");
+    set(at + "sindex_used_bytes", "0");
     set(at + "data_used_pct", "10");
     set(at + "data_avail_pct", "88");
     set(at + "stop-writes-sys-memory-pct", "90");
@@ -81,6 +87,9 @@ public final class FakeInfoResponses {
 
   public FakeInfoResponses set(String fact, String value) {
     facts.put(fact, value);
+    if (value.matches("\\d{1,15}")) {
+      keepBytesInStep(fact, Long.parseLong(value));
+    }
     // A node stores each of its share of records once per replica.
     String at = fact.replace("effective_replication_factor", "");
     if (!at.equals(fact) && value.matches("\\d") && facts.containsKey(at + "master_objects")) {
@@ -88,6 +97,25 @@ public final class FakeInfoResponses {
       facts.put(at + "objects", String.valueOf(masters * Long.parseLong(value)));
     }
     return this;
+  }
+
+  /** A server derives its percentages from the bytes. */
+  private void keepBytesInStep(String fact, long value) {
+    String at = fact.substring(0, fact.lastIndexOf('/') + 1);
+    switch (fact.substring(at.length())) {
+      case "storage-engine.data-size", "storage-engine.filesize" ->
+          facts.put(at + "data_total_bytes", String.valueOf(value));
+      case "data_used_pct" -> putShare(at + "data_used_bytes", value, at + "data_total_bytes");
+      case "indexes_memory_used_pct" ->
+          putShare(at + "index_used_bytes", value, at + "indexes-memory-budget");
+      default -> {}
+    }
+  }
+
+  private void putShare(String fact, long percent, String whole) {
+    if (facts.containsKey(whole)) {
+      facts.put(fact, String.valueOf(Long.parseLong(facts.get(whole)) * percent / 100));
+    }
   }
 
   public FakeInfoResponses omit(String fact) {

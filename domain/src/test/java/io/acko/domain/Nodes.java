@@ -12,6 +12,7 @@ public final class Nodes {
           + "dead_partitions=0;unavailable_partitions=0;clock_skew_stop_writes=false;"
           + "stop_writes=false;data_total_bytes=536870912;data_used_bytes=4096;data_used_pct=1;"
           + "migrate_tx_partitions_remaining=0;migrate_rx_partitions_remaining=0;"
+          + "index_used_bytes=2560;non_expirable_objects=0;set_index_used_bytes=0;sindex_used_bytes=0;"
           + "data_avail_pct=87;migrate_fresh_partitions=0;replication-factor=2;"
           + "stop-writes-sys-memory-pct=90;storage-engine.stop-writes-avail-pct=5;"
           + "storage-engine.stop-writes-used-pct=70";
@@ -42,7 +43,7 @@ public final class Nodes {
         "cluster_size=%d;cluster_key=%s;cluster_integrity=true;cluster_is_member=true;"
                 .formatted(size, key)
             + "cluster_duplicate_nodes=null;cluster_clock_skew_stop_writes_sec=0;cluster_clock_skew_ms=3;uptime=60;"
-            + "system_free_mem_pct=89;migrate_allowed=true;migrate_partitions_remaining="
+            + "system_free_mem_kbytes=89000000;system_free_mem_pct=89;migrate_allowed=true;migrate_partitions_remaining="
             + migrations);
     return answers;
   }

@@ -2,8 +2,9 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Load;
 import io.acko.domain.disruption.BackupChecks;
-import io.acko.domain.disruption.CapacityChecks;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
@@ -181,8 +182,11 @@ record RestorePolicy(
     }
     Optional<Long> records = cluster.records(name).known();
     // The manifest has no size for a set.
-    long bytes = restore.spec().sets().isEmpty() ? namespace.dataBytes() : 0;
-    Optional<Boolean> room = CapacityChecks.hasRoomFor(cluster.onNodes(name).toList(), bytes);
+    Load load =
+        restore.spec().sets().isEmpty()
+            ? Load.of(namespace.records(), namespace.dataBytes())
+            : Load.of(0, 0);
+    Optional<Assessment> room = cluster.restoring(name, load).known();
     if (records.isEmpty() || room.isEmpty()) {
       return Optional.of(job.waitingForCluster("the usage of namespace " + name + " is unknown"));
     }
@@ -194,12 +198,22 @@ record RestorePolicy(
           FailureReason.NAMESPACE_NOT_EMPTY,
           "Namespace %s already has %d records".formatted(name, records.get()));
     }
-    return room.get()
-        ? Optional.empty()
-        : failure(
-            FailureReason.NAMESPACE_TOO_SMALL,
-            "Namespace %s would reach stop-writes with the backup's %d MiB per replica"
-                .formatted(name, Math.ceilDiv(namespace.dataBytes(), 1 << 20)));
+    if (cluster.onNodes(name).anyMatch(one -> one.stopWrites().is(true))) {
+      return failure(
+          FailureReason.NAMESPACE_TOO_SMALL, "Namespace %s is in stop-writes".formatted(name));
+    }
+    boolean isCache = cluster.observed().spec().lifecycle().cacheNamespaces().contains(name);
+    return room.get().breaches().stream()
+        .filter(breach -> breach.namespace().equals(name) && !(isCache && breach.evicts()))
+        .findFirst()
+        .flatMap(
+            breach ->
+                failure(
+                    FailureReason.NAMESPACE_TOO_SMALL,
+                    "The backup has %d MiB per replica, and %s"
+                        .formatted(
+                            Math.ceilDiv(namespace.dataBytes(), 1 << 20),
+                            room.get().explain(breach))));
   }
 
   private BackupPlan ended(JobResult result) {

@@ -1,6 +1,9 @@
 package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Load;
 import io.acko.domain.disruption.DisruptionGuard;
 import io.acko.domain.disruption.SafetyContext;
 import io.acko.domain.disruption.SafetyResult;
@@ -91,6 +94,12 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   /** Returns the state of a namespace on each node that has it. */
   Stream<ObservedNamespace> onNodes(String namespace) {
     return namespacesOfNodes().flatMap(all -> Stream.ofNullable(all.get(namespace)));
+  }
+
+  /** Returns the forecast for a restore. No server starts, so the time does not matter. */
+  Reading<Assessment> restoring(String namespace, Load backup) {
+    return ClusterCapacity.of(observed, pods, Instant.MAX)
+        .map(cluster -> cluster.restoring(namespace, backup));
   }
 
   /** Returns the number of records in a namespace. */

@@ -85,7 +85,8 @@ public record DataLossOverride(
     return caches.contains(namespace) || covered().contains(namespace);
   }
 
-  private List<String> covered() {
+  /** Returns the namespaces that the annotation names for the current change. */
+  public List<String> covered() {
     return value.strip().endsWith(SEPARATOR + changeId) ? namespacesIn(value) : List.of();
   }
 

@@ -17,9 +17,13 @@ import java.util.stream.IntStream;
 
 /** Judges the evictions of a node drain by the checks of the operator's own restarts (ADR 0027). */
 public record EvictionChecks(SafetyContext context) {
-  private static final String REFUSAL =
-      "The PDB refuses node drains. Allow one eviction with the command below, or all of them by listing"
-          + " a cache in spec.lifecycle.cacheNamespaces. Cause: ";
+  private static final String REFUSAL = "The PDB refuses node drains. ";
+  private static final String BY_CONSENT =
+      "Allow one eviction with the command below, or all of them by listing a cache in spec.lifecycle.cacheNamespaces. ";
+
+  /** The checks that no consent to a loss of data overrides. */
+  private static final Set<SafetyCheck> WITHOUT_CONSENT =
+      Set.of(SafetyCheck.NO_CLOCK_SKEW, SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
 
   /** A single crash should not cost two writes of the PDB. */
   private static final Duration BROKEN_AFTER = Duration.ofSeconds(30);
@@ -38,11 +42,16 @@ public record EvictionChecks(SafetyContext context) {
     return DisruptionGuard.stableKey(context)
         .filter(_ -> !context.spec().disruptionBudgetDisabled())
         .flatMap(_ -> risk(1))
-        .map(risk -> REFUSAL + risk);
+        .map(
+            risk ->
+                REFUSAL
+                    + (WITHOUT_CONSENT.contains(risk.check()) ? "" : BY_CONSENT)
+                    + "Cause: "
+                    + risk.message());
   }
 
   /** A PDB cannot choose the pod, so each member is judged together with its successors. */
-  private Optional<String> risk(int count) {
+  private Optional<FailedSafetyCheck> risk(int count) {
     List<String> members = context.members();
     // The drain of a single node could never finish otherwise.
     if (members.size() <= 1) {
@@ -60,14 +69,14 @@ public record EvictionChecks(SafetyContext context) {
               .toList();
       if (DisruptionGuard.checkEviction(context.evicting(pods))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> failed)) {
-        return Optional.of(failed.getFirst().message());
+        return Optional.of(failed.getFirst());
       }
     }
     return comingSingleReplicas();
   }
 
   /** The PDB must close before the nodes have the factor of the spec, not a reconcile later. */
-  private Optional<String> comingSingleReplicas() {
+  private Optional<FailedSafetyCheck> comingSingleReplicas() {
     SortedMap<String, String> risks = new TreeMap<>();
     ReplicationFactors.of(context.spec())
         .byNamespace()
@@ -79,7 +88,9 @@ public record EvictionChecks(SafetyContext context) {
             });
     return risks.isEmpty()
         ? Optional.empty()
-        : context.dataLossOverride().failures(risks).stream().findFirst();
+        : context.dataLossOverride().failures(risks).stream()
+            .findFirst()
+            .map(message -> new FailedSafetyCheck(SafetyCheck.REPLICA_AVAILABLE, message));
   }
 
   /**

@@ -65,7 +65,7 @@ final class IncompleteReplicas {
   /** Returns what the user can do; empty if the disruption need not wait. */
   private static Optional<String> remedy(SafetyContext context, String name) {
     // No restart with kept data can complete these replicas, so only missing records count.
-    if (!context.targetsReturn() || StopWritesCheck.lostInRestart(context).contains(name)) {
+    if (!context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name)) {
       return Optional.of("write the records of that time again")
           .filter(_ -> missingRecords(context, name) > 0);
     }

@@ -41,6 +41,7 @@ import static io.acko.domain.disruption.SafetyCheck.TARGET_READY;
 import static io.acko.domain.disruption.SafetyCheck.TARGET_UNHEALTHY;
 import static io.acko.domain.disruption.SafetyCheck.UNREADY_POD_IGNORABLE;
 import static io.acko.domain.disruption.SafetyCheck.UPDATED_PODS_READY;
+import static io.acko.domain.disruption.SafetyCheck.USAGE_KNOWN;
 import static io.acko.domain.disruption.SafetyCheck.VOLUMES_EXCLUSIVE;
 import static io.acko.domain.disruption.SafetyCheck.WAS_REPLICATED;
 
@@ -81,6 +82,9 @@ final class Invariants {
     }
     if (effect.reliesOnCluster()) {
       require(NODES_REACHABLE, KEY_CHANGED);
+    }
+    if (needsRoom()) {
+      require(USAGE_KNOWN);
     }
     if (effect.stops() != Stops.NOTHING) {
       require(MIN_TWO_NODES);
@@ -130,7 +134,7 @@ final class Invariants {
 
   /** Old data does not override newer data, and a volume has one writer. */
   private void noStaleCopyWins() {
-    if (effect.takesCopyAway() && isByOperator()) {
+    if (effect.takesCopyAway()) {
       require(NO_CLOCK_SKEW);
     }
     if (effect.stops() == Stops.LOST_POD) {
@@ -159,7 +163,10 @@ final class Invariants {
       }
     }
     if (shrinksCluster()) {
-      require(ENOUGH_NODES, ENOUGH_CAPACITY);
+      require(ENOUGH_NODES);
+    }
+    if (needsRoom()) {
+      require(ENOUGH_CAPACITY);
     }
     if (effect.returns() == Returns.AS_SPECIFIED) {
       require(RESTART_EFFECTIVE);
@@ -170,11 +177,16 @@ final class Invariants {
   }
 
   /**
-   * An eviction applies no spec and may give up service. {@link PdbEvictionState} keeps it apart
-   * from the operator's own disruptions.
+   * An eviction applies no spec. {@link PdbEvictionState} keeps it apart from the operator's own
+   * disruptions.
    */
   private boolean isByOperator() {
     return effect.returns() != Returns.WITH_VOLUMES;
+  }
+
+  private boolean needsRoom() {
+    return effect.takesCopyAway()
+        || (effect.returns() == Returns.ON_RESUME && effect.reliesOnCluster());
   }
 
   private boolean shrinksCluster() {

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
@@ -107,7 +108,12 @@ public final class PlannedRefills {
                             && isReplicated(
                                 context.nodes(), name, ObservedNamespace::replicationFactor))
                 .toList(),
-            CapacityChecks.checkCapacity(context).isEmpty()));
+            CapacityFacts.of(context)
+                .map(
+                    facts ->
+                        facts.cluster().whileAway(context.targets()).forecast().reached().stream()
+                            .allMatch(Usage::evicts))
+                .is(true)));
   }
 
   /**
@@ -115,8 +121,7 @@ public final class PlannedRefills {
    * accepts fewer. Otherwise one crash during the refill would make records read as absent.
    */
   static boolean keepsAllReplicas(SafetyContext context, String namespace) {
-    return CapacityChecks.canRestoreReplicas(context, namespace)
-        || context.dataLossOverride().covers(namespace);
+    return canRestoreReplicas(context, namespace) || context.dataLossOverride().covers(namespace);
   }
 
   /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
@@ -129,7 +134,7 @@ public final class PlannedRefills {
         observed.pods().stream()
             .filter(_ -> all.nodes().size() >= resource.spec().size())
             .flatMap(pod -> namespaces(resource.spec(), resource.names(), pod).stream())
-            .filter(name -> !CapacityChecks.canRestoreReplicas(withoutOne, name));
+            .filter(name -> !canRestoreReplicas(withoutOne, name));
     return Stream.concat(
             DeletedRecords.withoutSpareNode(resource.spec(), resource.names()), withoutRoom)
         .distinct()
@@ -154,19 +159,25 @@ public final class PlannedRefills {
 
   /** Returns the namespaces that the user wants emptied when the targets restart. */
   static List<String> namespaces(SafetyContext context) {
-    ClusterResource resource = context.observed().resource();
-    return context
-        .targetPods()
-        .filter(_ -> context.effect().returns() == Effect.Returns.AS_SPECIFIED)
-        .filter(pod -> isRequestedFor(context.spec(), context.operatorState().operation(), pod))
-        .flatMap(
-            pod ->
-                namespaces(resource.spec(), resource.names(), pod).stream()
-                    .filter(
-                        name ->
-                            !NamespacePresence.podsWithNamespace(context, List.of(pod.name()), name)
-                                .isEmpty()))
-        .toList();
+    if (context.effect().returns() != Effect.Returns.AS_SPECIFIED) {
+      return List.of();
+    }
+    return context.targets().stream().flatMap(pod -> namespaces(context, pod)).toList();
+  }
+
+  /** Returns the namespaces that the user wants emptied when this pod restarts. */
+  static Stream<String> namespaces(SafetyContext context, String pod) {
+    return context.pod(pod).stream()
+        .filter(found -> isRequestedFor(context.spec(), context.operatorState().operation(), found))
+        .flatMap(found -> namespaces(context.spec(), context.observed().names(), found).stream())
+        .filter(
+            name -> !NamespacePresence.podsWithNamespace(context, List.of(pod), name).isEmpty());
+  }
+
+  private static boolean canRestoreReplicas(SafetyContext context, String namespace) {
+    return CapacityFacts.of(context)
+        .map(facts -> facts.canRestoreReplicas(context.targets(), namespace))
+        .is(true);
   }
 
   private static List<String> namespaces(ClusterSpec spec, ObjectNames names, ObservedPod pod) {

@@ -9,6 +9,7 @@ import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides whether the targets of a disruption return with the data of a namespace. */
 final class RestartDataLoss {
@@ -67,5 +68,13 @@ final class RestartDataLoss {
         .desiredAndAppliedSpecs()
         .flatMap(spec -> spec.rack(pod.rack()).map(rack -> ServerConfig.of(spec, rack)).stream())
         .anyMatch(config -> config.hash().equals(pod.runningHash()));
+  }
+
+  /** Returns the namespaces that a restarted pod lacks even without a refill. */
+  static Set<String> namespaces(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    return NonPersistentNamespaces.onPlannedRestart(
+            resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())
+        .keySet();
   }
 }

@@ -95,6 +95,8 @@ public enum SafetyCheck {
   REPLICA_AVAILABLE(Reason.LAST_REPLICA, NamespaceHealthChecks::checkReplicaAvailable),
   /** No write that a replica without free blocks has rejected would be lost. */
   REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, IncompleteReplicas::check),
+  /** Every node reports the figures that the forecast needs. */
+  USAGE_KNOWN(Reason.USAGE_UNKNOWN, CapacityChecks::checkUsageKnown),
   /** No node evicts records while the pods are away or start, or the user accepts data loss. */
   NO_RECORDS_EVICTED(Reason.CAPACITY_THRESHOLD, CapacityChecks::checkNoRecordsEvicted),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
@@ -119,7 +121,7 @@ public enum SafetyCheck {
   ISOLATED_NODE_EMPTY(Reason.ISOLATED_NODE_HAS_DATA, SplitBrainNodes::checkIsolatedNodeEmpty),
   /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
   ENOUGH_NODES(Reason.INSUFFICIENT_NODES, NamespaceHealthChecks::checkEnoughNodes),
-  /** The remaining nodes have capacity for the data of the removed node. */
+  /** No node stops writes while the pods are away or when they start. */
   ENOUGH_CAPACITY(Reason.INSUFFICIENT_CAPACITY, CapacityChecks::checkCapacity),
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),

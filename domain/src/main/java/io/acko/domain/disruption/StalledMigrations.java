@@ -57,7 +57,7 @@ public final class StalledMigrations {
             .isPresent()
         && MembershipChecks.rebalanced(context).isEmpty()
         && pods.stream().allMatch(pod -> StopWritesCheck.getsFreeBlocks(context, pod))
-        && StopWritesCheck.lostInRestart(context).isEmpty();
+        && RestartDataLoss.namespaces(context).isEmpty();
   }
 
   /**

@@ -1,20 +1,20 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.capacity.NamespaceLimits;
+import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BreachedLimit;
-import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceState;
-import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */
@@ -113,12 +113,17 @@ final class StopWritesCheck {
     return surplus.contains(pod) && surplus.containsAll(context.targets());
   }
 
-  /** Returns the namespaces that a restarted pod lacks even without a refill. */
-  static Set<String> lostInRestart(SafetyContext context) {
-    ClusterResource resource = context.observed().resource();
-    return NonPersistentNamespaces.onPlannedRestart(
-            resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())
-        .keySet();
+  /** Returns whether a restart with the spec gives a node more room. */
+  static boolean addsRoom(SafetyContext context) {
+    return addsRoom(context, nodes(context));
+  }
+
+  static boolean hasFullNode(SafetyContext context) {
+    return nodes(context).stream()
+        .anyMatch(
+            node ->
+                node.isOutOfBlocks()
+                    || node.rejectsWrites(context.observed().aerospike().service()));
   }
 
   /** Compares the spec with what the nodes run, so that it also holds for a reverted change. */
@@ -126,9 +131,7 @@ final class StopWritesCheck {
     return nodes.stream()
         .anyMatch(
             node ->
-                DesiredCapacity.of(context, node.pod(), node.name())
-                        .filter(desired -> addsRoom(node, desired))
-                        .isPresent()
+                raisesLimits(context, node)
                     || addsMemory(context, node)
                     // A server reads the size of an expanded raw device only at startup.
                     || (node.storage().devices() > 0
@@ -138,22 +141,31 @@ final class StopWritesCheck {
                             .isPresent()));
   }
 
-  private static boolean addsRoom(Node node, DesiredCapacity desired) {
-    ObservedStorageUsage storage = node.storage();
-    long bytes = desired.bytes();
-    long running = storage.configuredBytes();
-    if (running > 0 && bytes > 0 && bytes != running) {
-      return bytes > running || lacksMemory(node);
-    }
-    return desired.count("device") > storage.devices()
-        || storage.settings().entrySet().stream()
-            .anyMatch(
-                one -> one.getKey().addsRoom(one.getValue(), one.getKey().in(desired.namespace())));
+  /** Smaller storage in memory is a cure for a node that lacks memory. */
+  private static boolean raisesLimits(SafetyContext context, Node node) {
+    NamespaceLimits running = NamespaceLimits.of(node.storage());
+    return context
+        .pod(node.pod())
+        .flatMap(pod -> context.spec().rack(pod.rack()))
+        .map(
+            rack ->
+                NamespaceLimits.blocks(context.spec(), rack, context.observed().names())
+                    .get(node.name()))
+        .map(running::configuredBy)
+        .filter(
+            desired ->
+                running.areRaisedBy(desired)
+                    || (lacksMemory(node) && desired.totalBytes() < running.totalBytes()))
+        .isPresent();
   }
 
   private static boolean addsMemory(SafetyContext context, Node node) {
     JsonObject desired = context.spec().document();
     JsonObject applied = context.observed().status().appliedSpec().orElse(desired);
+    double limit = NodeMemory.limitIn(ClusterSpec.read(applied));
+    if (limit > 0 && NodeMemory.limitIn(context.spec()) > limit && !node.namespace().isFull()) {
+      return true;
+    }
     return lacksMemory(node)
         && MEMORY_FIELDS.stream().anyMatch(one -> !one.apply(applied).equals(one.apply(desired)));
   }

@@ -13,5 +13,6 @@ import java.time.Duration;
 public record AerospikeProcessInfo(
     Reading<Duration> uptime,
     Reading<Integer> freeMemoryPercent,
+    Reading<Long> freeMemoryBytes,
     Reading<Duration> clockSkew,
     Reading<Duration> clockSkewLimit) {}

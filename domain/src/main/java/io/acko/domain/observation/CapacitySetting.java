@@ -40,6 +40,11 @@ public enum CapacitySetting {
     this.better = better;
   }
 
+  /** Returns the value of a server whose configuration omits it. */
+  public long defaultValue() {
+    return defaultValue;
+  }
+
   /** Returns the key in the namespace statistics. */
   String key() {
     return key;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,7 +30,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Pattern QUEUED_BUFFERS = Pattern.compile(":(\\d{1,10})");
 
   /** The server counts expiration times in seconds from this instant. */
-  private static final Instant SERVER_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
+  static final Instant SERVER_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
 
   /** Operations that delete a record, also in a background query, count as its last bin. */
   private static final List<String> DELETES =
@@ -43,9 +44,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
           "from_proxy_batch_sub_delete_success",
           "from_proxy_batch_sub_lang_delete_success",
           "udf_sub_lang_delete_success",
-          "deleted_last_bin",
-          "evicted_objects",
-          "truncate_lut");
+          "deleted_last_bin");
 
   Reading<Boolean> bool(String key) {
     return parsed(response -> response.bool(key));
@@ -81,14 +80,15 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   ObservedNamespace namespace(
-      boolean hasTruncatedSet, SortedMap<String, String> fullSets, Reading<BigInteger> held) {
+      boolean hasTruncatedSet, List<InfoFields> sets, Reading<BigInteger> held) {
+    ObservedContents contents = contents(hasTruncatedSet, sets);
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
         number("replication-factor"),
         count("objects"),
         count("master_objects"),
-        storage(fullSets),
+        storage(contents),
         bool("stop_writes"),
         bool("clock_skew_stop_writes"),
         new ObservedPartitions(
@@ -100,11 +100,11 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
                     sent ->
                         count("migrate_rx_partitions_remaining").map(received -> sent + received)),
             held),
-        hasTruncatedSet || DELETES.stream().anyMatch(this::isPositive),
+        contents.truncated() || contents.deletes() > 0 || contents.evictions() > 0,
         isPositive("expired_objects"));
   }
 
-  private ObservedStorageUsage storage(SortedMap<String, String> fullSets) {
+  private ObservedStorageUsage storage(ObservedContents contents) {
     SortedMap<CapacitySetting, Long> settings = new TreeMap<>();
     for (CapacitySetting setting : CapacitySetting.values()) {
       value(setting.key()).ifPresent(value -> settings.put(setting, value));
@@ -127,7 +127,36 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         indexed("device", "").size(),
         Collections.unmodifiableSortedMap(settings),
         SERVER_EPOCH.plusSeconds(number("smd_evict_void_time").known().orElse(0)),
-        fullSets);
+        contents);
+  }
+
+  private ObservedContents contents(boolean hasTruncatedSet, List<InfoFields> sets) {
+    SortedMap<String, ObservedContents.SetUsage> usage = new TreeMap<>();
+    for (InfoFields set : sets) {
+      ToLongFunction<String> figure = key -> set.count(key).known().orElse(0L);
+      usage.put(
+          set.text("set").known().orElse(""),
+          new ObservedContents.SetUsage(
+              figure.applyAsLong("objects"),
+              figure.applyAsLong("data_used_bytes"),
+              figure.applyAsLong("stop-writes-count"),
+              figure.applyAsLong("stop-writes-size")));
+    }
+    return new ObservedContents(
+        fields.flatMap(all -> all.text("storage-engine")).is("memory"),
+        count("index_used_bytes")
+            .flatMap(
+                primary ->
+                    count("set_index_used_bytes")
+                        .flatMap(
+                            ofSets ->
+                                count("sindex_used_bytes")
+                                    .map(secondary -> primary + ofSets + secondary))),
+        count("non_expirable_objects"),
+        DELETES.stream().mapToLong(key -> value(key).orElse(0L)).sum(),
+        value("evicted_objects").orElse(0L),
+        hasTruncatedSet || isPositive("truncate_lut"),
+        Collections.unmodifiableSortedMap(usage));
   }
 
   Map<ServiceStatistic, Long> serviceStatistics(int sets) {

@@ -134,6 +134,7 @@ public record NodeInfoQuery(int size) {
     return new AerospikeProcessInfo(
         statistics.count("uptime").map(Duration::ofSeconds),
         statistics.percent("system_free_mem_pct"),
+        statistics.count("system_free_mem_kbytes").map(kibibytes -> kibibytes << 10),
         statistics.count("cluster_clock_skew_ms").map(Duration::ofMillis),
         statistics.count("cluster_clock_skew_stop_writes_sec").map(Duration::ofSeconds));
   }
@@ -147,7 +148,7 @@ public record NodeInfoQuery(int size) {
                 name,
                 parser.namespace(
                     answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
-                    fullSets(sets(name, answers)),
+                    sets(name, answers),
                     first.reading(InfoCommands.replicas(name)))));
     return Collections.unmodifiableSortedMap(namespaces);
   }
@@ -185,19 +186,5 @@ public record NodeInfoQuery(int size) {
 
   private static String setName(InfoFields set) {
     return set.text("set").known().orElse("");
-  }
-
-  private static SortedMap<String, String> fullSets(List<InfoFields> sets) {
-    SortedMap<String, String> full = new TreeMap<>();
-    for (InfoFields set : sets) {
-      long count = set.count("stop-writes-count").known().orElse(0L);
-      long size = set.count("stop-writes-size").known().orElse(0L);
-      if (count > 0 && set.count("objects").map(used -> used >= count).is(true)) {
-        full.put(setName(set), "stop-writes-count " + count);
-      } else if (size > 0 && set.count("data_used_bytes").map(used -> used > size).is(true)) {
-        full.put(setName(set), "stop-writes-size " + size);
-      }
-    }
-    return Collections.unmodifiableSortedMap(full);
   }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The storage usage of a namespace on one node, for any storage engine. A limit of 0 is disabled.
@@ -22,7 +23,6 @@ import java.util.SortedMap;
  * @param settings the parameters that the node reported
  * @param evictionCutoff the expiration time up to which records were last evicted; long past if
  *     none were
- * @param fullSets the quota that each full set has reached, such as {@code stop-writes-count 9}
  */
 public record ObservedStorageUsage(
     Reading<Long> totalBytes,
@@ -38,7 +38,7 @@ public record ObservedStorageUsage(
     int devices,
     SortedMap<CapacitySetting, Long> settings,
     Instant evictionCutoff,
-    SortedMap<String, String> fullSets) {
+    ObservedContents contents) {
   static final long BLOCK_BYTES = 8L << 20;
 
   /**
@@ -55,13 +55,6 @@ public record ObservedStorageUsage(
     return Optional.ofNullable(settings.get(threshold))
         .filter(
             percent -> percent > 0 && settings.getOrDefault(CapacitySetting.NSUP_PERIOD, 0L) > 0);
-  }
-
-  /** Returns the size that its files or its memory are configured to have; 0 for raw devices. */
-  public long configuredBytes() {
-    return files > 0
-        ? files * settings.getOrDefault(CapacitySetting.FILE_SIZE, 0L)
-        : settings.getOrDefault(CapacitySetting.DATA_SIZE, 0L);
   }
 
   /** Returns how to enlarge this kind of storage, as an instruction. */
@@ -82,27 +75,39 @@ public record ObservedStorageUsage(
     return files + devices > 0 ? 8 : 1;
   }
 
-  /**
-   * Returns the usage at which writes stop: at a configured limit or, in a small namespace, when
-   * only the reserved blocks, the header and the open block are left.
-   */
-  public int limitPercent() {
-    long unusable =
-        BLOCK_BYTES * freeBlocks.size() * (reservedBlocks() + (files + devices > 0 ? 2 : 1));
-    long byBlocks =
-        totalBytes
-            .known()
-            .filter(total -> total > 0)
-            .map(total -> 100 * (total - unusable) / total)
-            .orElse(100L);
-    int byUsed = usedPercentLimit.known().filter(limit -> limit > 0).orElse(100);
-    int byAvailable = 100 - availablePercentLimit.known().orElse(0);
-    return Math.clamp(byBlocks, 0, Math.min(byUsed, byAvailable));
+  /** Returns the size of the blocks that are not free, in bytes; 0 if it is unknown. */
+  public long occupiedBytes() {
+    long total = totalBytes.known().orElse(0L);
+    if (freeBlocks.isEmpty()) {
+      return total / 100 * (100 - availablePercent.known().orElse(100));
+    }
+    return Math.max(0, total - BLOCK_BYTES * freeBlocks.stream().mapToLong(Long::longValue).sum());
+  }
+
+  /** Returns whether a cutoff is stored, which keeps evicted records out of a cold start. */
+  public boolean hasEvictionCutoff() {
+    return evictionCutoff.isAfter(NodeInfoParser.SERVER_EPOCH);
   }
 
   /** Returns the percentage points left until stop-writes-sys-memory-pct; 100 if off or unknown. */
   public int memoryHeadroom(Reading<Integer> freePercent) {
     int limit = systemMemoryPercentLimit().known().orElse(0);
     return limit > 0 ? freePercent.known().map(free -> limit - (100 - free)).orElse(100) : 100;
+  }
+
+  /** Returns the quota that each full set has reached, such as {@code stop-writes-count 9}. */
+  public SortedMap<String, String> fullSets() {
+    SortedMap<String, String> full = new TreeMap<>();
+    contents
+        .sets()
+        .forEach(
+            (name, set) -> {
+              if (set.recordQuota() > 0 && set.records() >= set.recordQuota()) {
+                full.put(name, "stop-writes-count " + set.recordQuota());
+              } else if (set.byteQuota() > 0 && set.dataBytes() > set.byteQuota()) {
+                full.put(name, "stop-writes-size " + set.byteQuota());
+              }
+            });
+    return full;
   }
 }

@@ -38,7 +38,9 @@ import io.acko.domain.policy.rollout.SingleNodeScaleDownPolicy;
 import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
+import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
+import io.acko.domain.policy.safety.CapacityGuardPolicy;
 import io.acko.domain.policy.safety.DataLossGuardPolicy;
 import io.acko.domain.policy.safety.LateWriteFencingPolicy;
 import io.acko.domain.policy.safety.PdbPolicy;
@@ -63,7 +65,7 @@ final class ReconcilePipeline {
   private static final ReconcilePolicy VOLUME_CAPACITY = new VolumeCapacityPolicy();
   private static final ReconcilePolicy HIBERNATION = new HibernationPolicy();
   private static final List<ReconcilePolicy> SPEC_GUARDS =
-      List.of(new TemplateSnapshotPolicy(), new DataLossGuardPolicy());
+      List.of(new TemplateSnapshotPolicy(), new DataLossGuardPolicy(), new CapacityGuardPolicy());
   private static final List<ReconcilePolicy> PREFLIGHT =
       List.of(new PreflightPodPolicy(), new PreflightResultPolicy());
 
@@ -146,6 +148,7 @@ final class ReconcilePipeline {
     plan.add(new SingleNodeScaleDownPolicy(), FINALIZER, PDB, FENCE);
     // Running nodes must have a new replication factor before any node starts with it.
     plan.add(new ReplicationFactorPolicy(), PDB, FENCE);
+    plan.add(new EvictionCutoffPolicy());
   }
 
   private static void expandVolumes(PlanBuilder plan) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param records the records of the whole cluster without their replicas; follows the servers in
  *     steps
  * @param migratingPartitions what all nodes together have left to send or receive
+ * @param peakOccupiedBytes the most disk that a node has occupied in a stable cluster, in steps
  */
 public record NamespaceStatus(
     int usedPercent,
@@ -27,7 +28,8 @@ public record NamespaceStatus(
     List<String> fullSets,
     Optional<Reason> warning,
     long records,
-    long migratingPartitions) {
+    long migratingPartitions,
+    long peakOccupiedBytes) {
 
   public NamespaceStatus {
     stopWritesPods = List.copyOf(stopWritesPods);
@@ -35,7 +37,7 @@ public record NamespaceStatus(
   }
 
   /** Returns a copy with the counts of the whole cluster. */
-  public NamespaceStatus withCounts(long allRecords, long migrating) {
+  public NamespaceStatus withCounts(long allRecords, long migrating, long peakBytes) {
     return new NamespaceStatus(
         usedPercent,
         limitPercent,
@@ -45,7 +47,8 @@ public record NamespaceStatus(
         fullSets,
         warning,
         allRecords,
-        migrating);
+        migrating,
+        peakBytes);
   }
 
   /** Describes the usage in one line. */

@@ -178,8 +178,8 @@ public enum Reason implements ApiEnum {
   INSUFFICIENT_CAPACITY(
       "InsufficientCapacity",
       Category.BLOCKED,
-      "the Aerospike nodes lack the capacity for a removed pod's data or for a higher replication-factor",
-      "delete records, or revert the change and repeat it after you have added storage or pods"),
+      "a change would take an Aerospike node to a limit at which it stops writes",
+      "make one of the changes in the message, or revert the change"),
   SPEC_WOULD_LOSE_DATA(
       "SpecWouldLoseData",
       Category.BLOCKED,
@@ -620,6 +620,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "a pod with the desired revision is not Ready, for example because of a sidecar, so the rolling restart or scale-down has stopped",
       "fix or remove the container that is not ready, or revert the change"),
+  USAGE_UNKNOWN(
+      "UsageUnknown",
+      Category.WAITING,
+      "it is not known yet whether the records fit during a change",
+      "wait; if it persists, repair the Aerospike node named in the message"),
   RECORD_COUNT_UNKNOWN(
       "RecordCountUnknown",
       Category.WAITING,
@@ -668,8 +673,8 @@ public enum Reason implements ApiEnum {
   EVICTION_WOULD_LOSE_DATA(
       "EvictionWouldLoseData",
       Category.EXPECTED_WAIT,
-      "the PDB refuses node drains, because the eviction of a pod could lose acknowledged writes",
-      "remove the cause in the message, run its command before each eviction, or list the namespace in spec.lifecycle.cacheNamespaces"),
+      "the PDB refuses node drains, because the eviction of a pod could lose acknowledged writes or make the nodes reject new ones",
+      "follow the message before you drain a Kubernetes node"),
   CONFIRMING_STABILITY(
       "ConfirmingStability",
       Category.PROGRESS,

@@ -61,7 +61,7 @@ record Degradation(String name, Consumer<TestCluster> change) {
 
   static {
     NEGATIVE_FOR_REMOVAL.put("namespace/test/data_total_bytes", "1000");
-    NEGATIVE_FOR_REMOVAL.put("namespace/test/data_used_bytes", "99999999");
+    NEGATIVE_FOR_REMOVAL.put("namespace/test/data_used_bytes", "99999999999");
     NEGATIVE_FOR_REMOVAL.put("namespace/test/data_avail_pct", "5");
     NEGATIVE_FOR_REMOVAL.put("namespace/test/storage-engine.stop-writes-avail-pct", "99");
     NEGATIVE_FOR_REMOVAL.put("namespace/test/storage-engine.stop-writes-used-pct", "1");

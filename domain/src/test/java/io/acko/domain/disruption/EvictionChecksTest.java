@@ -22,8 +22,8 @@ class EvictionChecksTest {
   /** Each node uses 10% of its storage. */
   @ParameterizedTest
   @CsvSource({
-    "3, nsup-period=5 storage-engine.evict-used-pct=16, true",
-    "3, nsup-period=5 storage-engine.evict-used-pct=17, false",
+    "3, nsup-period=5 storage-engine.evict-used-pct=15, true",
+    "3, nsup-period=5 storage-engine.evict-used-pct=16, false",
     "5, nsup-period=5 storage-engine.evict-used-pct=16, false",
     "3, nsup-period=0 storage-engine.evict-used-pct=12, false",
     "3, nsup-period=5 storage-engine.evict-used-pct=90 data_used_bytes=?, true",
@@ -55,7 +55,7 @@ class EvictionChecksTest {
     TestCluster cluster =
         reporting(
             TestCluster.stable(5),
-            "effective_replication_factor=3 nsup-period=5 storage-engine.evict-used-pct=16");
+            "effective_replication_factor=3 replication-factor=3 nsup-period=5 storage-engine.evict-used-pct=16");
 
     assertThat(checks(cluster).evictableMembers(2)).isOne();
   }

@@ -75,7 +75,7 @@ class StopWritesCheckTest {
 
   @ParameterizedTest
   @CsvSource({
-    "statistics/system_free_mem_pct, 10, false",
+    "statistics/system_free_mem_pct, 11, false",
     "statistics/system_free_mem_pct, 9, true",
     "namespace/test/indexes_memory_used_pct, 99, false",
     "namespace/test/indexes_memory_used_pct, 100, true"
@@ -92,9 +92,9 @@ class StopWritesCheckTest {
   @Test
   void lackOfFreeBlocksDelaysARestartOnlyOnceWritesFail() {
     String noBlocks = "storage-engine.stripe[0].free_wblocks=1";
-    assertThat(blockers(running("{}", noBlocks))).isEmpty();
+    assertThat(blockers(running("{}", noBlocks))).doesNotContain(SafetyCheck.NO_STOP_WRITES);
     assertThat(blockers(running("{}", noBlocks + " client_write_error=1")))
-        .containsExactly(SafetyCheck.NO_STOP_WRITES);
+        .contains(SafetyCheck.NO_STOP_WRITES);
   }
 
   @Test

@@ -130,7 +130,7 @@ class NodeInfoQueryTest {
   void failedStatisticsMakesAllItsValuesUnknown() {
     server.put("statistics", "ERROR:9:timeout");
     assertThat(observe().membership().unknown()).contains("statistics returned ERROR:9:timeout");
-    assertThat(unknown(observe())).hasSize(11);
+    assertThat(unknown(observe())).hasSize(12);
   }
 
   @Test

@@ -40,12 +40,17 @@ public sealed interface AdminCommand {
    */
   record Recluster() implements AdminCommand {}
 
+  /** Removes the cutoff of the last eviction from the whole cluster, also for later starts. */
+  record EvictionReset(String namespace) implements AdminCommand {}
+
   /** Returns the info command to send. */
   default InfoCommand<OkResponse> command() {
     return switch (this) {
       case SetConfig(SetConfigCommand change) -> InfoCommands.change(change);
       case TipClear(List<HostAndPort> seeds) -> InfoCommands.tipClear(seeds);
       case AlumniReset _ -> InfoCommands.SERVICES_ALUMNI_RESET;
+      case EvictionReset(String namespace) ->
+          new InfoCommand<>("eviction-reset:namespace=" + namespace, InfoValueParser::ok);
       case Recluster _ -> InfoCommands.RECLUSTER;
     };
   }

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.CapacityFacts;
 import io.acko.domain.disruption.NamespacePresence;
 import io.acko.domain.disruption.NodeFailureTolerance;
 import io.acko.domain.disruption.OrderedPodCreation;
@@ -142,10 +143,22 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
       return staying.stream().limit(1).toList();
     }
     Optional<RackStatefulSet> set = safety.topology().forPod(staying.getFirst().name());
-    return staying.stream()
-        .filter(pod -> safety.topology().forPod(pod.name()).equals(set))
-        .limit(set.map(this::batch).orElse(1))
-        .toList();
+    List<ObservedPod> batch =
+        staying.stream()
+            .filter(pod -> safety.topology().forPod(pod.name()).equals(set))
+            .limit(set.map(this::batch).orElse(1))
+            .toList();
+    while (batch.size() > 1 && lacksRoomWithout(batch)) {
+      batch = batch.subList(0, batch.size() - 1);
+    }
+    return batch;
+  }
+
+  private boolean lacksRoomWithout(List<ObservedPod> pods) {
+    List<String> names = pods.stream().map(ObservedPod::name).toList();
+    return CapacityFacts.of(safety)
+        .map(facts -> facts.cluster().whileAway(names).breaches().isEmpty())
+        .is(false);
   }
 
   /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */

@@ -1,11 +1,12 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.disruption.CapacityChecks;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.disruption.CapacityFacts;
 import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.OrphanNodes;
-import io.acko.domain.disruption.SafetyCheck;
 import io.acko.domain.disruption.StalledMigrations;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
@@ -72,16 +73,21 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
 
   /** Migrations do not stop at the stop-writes limit, and cannot finish on a full node. */
   private static Optional<PolicyResult> lackOfRoom(ReconcileContext context) {
-    return CapacityChecks.checkMoreReplicas(context.safety()).stream()
-        .findFirst()
-        .map(
-            problem ->
-                PolicyResult.waitFor(
-                    SafetyCheck.ENOUGH_CAPACITY.reason(),
-                    "The spec is not applied: "
-                        + problem
-                        + ". Revert the factor, and raise it after you have added pods or storage",
-                    SOON));
+    if (context.observed().servers().isEmpty()) {
+      return Optional.empty();
+    }
+    return switch (CapacityFacts.of(context.safety()).map(CapacityFacts::ofReplicas)) {
+      case Reading.Unknown<Assessment>(String why) ->
+          Optional.of(notApplied(Reason.USAGE_UNKNOWN, why));
+      case Reading.Known<Assessment>(Assessment replicas) ->
+          replicas.breaches().stream()
+              .findFirst()
+              .map(breach -> notApplied(Reason.INSUFFICIENT_CAPACITY, replicas.explain(breach)));
+    };
+  }
+
+  private static PolicyResult notApplied(Reason reason, String why) {
+    return PolicyResult.waitFor(reason, "The spec is not applied: " + why, SOON);
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.CapacityChecks;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.disruption.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
@@ -22,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, reverts larger or added files that a pod may use, leaves
- * too little room for its records, or lowers its replication factor to 1 during a scale-down.
+ * during hibernation or with one replica, reverts larger or added files that a pod may use, or
+ * lowers its replication factor to 1 during a scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
@@ -37,12 +36,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static final String ONLY_REPLICA_MOVED =
       "has replication factor 1, and a pod that restarts with the new storage settings would not "
           + "find its records. Revert them until the cluster is Ready with two replicas";
-  private static final String TOO_SMALL =
-      "would reach an eviction threshold or stop-writes with the smaller data-size or filesize."
-          + " Keep its size until you have deleted records or added pods";
-  private static final String ROOM_UNKNOWN =
-      "may evict records with a higher replication factor. Keep the factor until the cluster has"
-          + " resumed, so that its usage is known";
+
   private static final String SINGLE_REPLICA =
       "would have replication factor 1 during a scale-down, so each removed pod "
           + "would take its records with it. Keep the replication factor at 2 or more"
@@ -59,8 +53,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .or(() -> reverted(context))
-        .or(() -> unlessOverridden(context, CapacityChecks.tooSmall(context.safety()), TOO_SMALL))
-        .or(() -> unlessOverridden(context, raisedWhileHibernated(context), ROOM_UNKNOWN))
         .orElseGet(PolicyResult.InSync::new);
   }
 
@@ -99,14 +91,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         : files(context)
             .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)
             .filter(name -> mayHaveRecords(context, name));
-  }
-
-  /** {@code ReplicationFactorPolicy} checks the room for more replicas only on running nodes. */
-  private static Stream<String> raisedWhileHibernated(ReconcileContext context) {
-    return context.operatorState().hibernation().stream()
-        .flatMap(_ -> files(context))
-        .flatMap(file -> ReplicationFactors.of(context.spec()).raisedFrom(file))
-        .filter(name -> CapacityChecks.mayEvict(context.safety(), name));
   }
 
   private static Stream<ReplicationFactors> files(ReconcileContext context) {

@@ -1,6 +1,9 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.aerospike.config.PairedNodeIds;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.NamespaceLimits;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.CapacitySetting;
@@ -10,8 +13,10 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceFault;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Reason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,7 +47,7 @@ public final class NamespaceStatusCalculator {
   private static final double NEARLY_FULL = 0.8;
 
   /** A warning ends when the usage is this fraction of the usage at which it starts. */
-  private static final double WARNING_END = 0.92;
+  static final double WARNING_END = 0.92;
 
   private record Node(AerospikeNodeInfo info, ObservedNamespace namespace) {
     ObservedStorageUsage storage() {
@@ -53,8 +58,12 @@ public final class NamespaceStatusCalculator {
       return storage().usedPercent().known().orElse(0);
     }
 
+    int limitPercent() {
+      return NamespaceLimits.of(storage()).limitPercent();
+    }
+
     double fractionOfLimit() {
-      return (double) used() / Math.max(1, storage().limitPercent());
+      return (double) used() / Math.max(1, limitPercent());
     }
   }
 
@@ -115,7 +124,27 @@ public final class NamespaceStatusCalculator {
     boolean changed =
         stored < EXACT_RECORDS
             || Math.abs(records - stored) >= Math.max(MIN_RECORD_STEP, stored * RECORD_STEP);
-    return usage(name).withCounts(complete && (exact || changed) ? records : stored, migrating);
+    return usage(name)
+        .withCounts(
+            complete && (exact || changed) ? records : stored, migrating, peakOccupiedBytes());
+  }
+
+  /** A cold start does not load the partitions that a node held only during a migration. */
+  private long peakOccupiedBytes() {
+    long peak = before.map(NamespaceStatus::peakOccupiedBytes).orElse(0L);
+    if (!isSettled() || observed.status().trueCondition(ConditionType.RECONCILING).isPresent()) {
+      return peak;
+    }
+    for (Node node : nodes) {
+      ObservedStorageUsage storage = node.storage();
+      long step = storage.totalBytes().known().orElse(0L) * USAGE_STEP / 100;
+      if (storage.files() + storage.devices() > 0
+          && node.used() > 0
+          && storage.occupiedBytes() >= peak + step) {
+        peak = storage.occupiedBytes();
+      }
+    }
+    return peak;
   }
 
   private long sum(Function<ObservedNamespace, Reading<Long>> count) {
@@ -132,10 +161,10 @@ public final class NamespaceStatusCalculator {
         stopped.stream().map(ServiceFault::reason).min(Comparator.naturalOrder());
     Optional<Reason> warning =
         isSettled()
-            ? warning()
+            ? warning(name)
             : before
                 .flatMap(NamespaceStatus::warning)
-                .filter(_ -> !hasAllNodes() || warning().isPresent());
+                .filter(_ -> !hasAllNodes() || warning(name).isPresent());
     List<String> pods = stopped.stream().map(ServiceFault::pod).distinct().toList();
     List<String> sets =
         nodes.stream()
@@ -156,17 +185,18 @@ public final class NamespaceStatusCalculator {
                     .anyMatch(
                         one ->
                             one.totalBytes().is(old.totalBytes())
-                                && one.limitPercent() == old.limitPercent()))
+                                && NamespaceLimits.of(one).limitPercent() == old.limitPercent()))
         .orElseGet(
             () ->
                 new NamespaceStatus(
                     fullest.used(),
-                    fullest.storage().limitPercent(),
+                    fullest.limitPercent(),
                     fullest.storage().totalBytes().known().orElse(0L),
                     cause,
                     pods,
                     sets,
                     warning,
+                    0,
                     0,
                     0));
   }
@@ -188,7 +218,7 @@ public final class NamespaceStatusCalculator {
                         .is(true));
   }
 
-  private Optional<Reason> warning() {
+  private Optional<Reason> warning(String name) {
     Optional<Reason> previous = before.flatMap(NamespaceStatus::warning);
     double data =
         nodes.stream()
@@ -208,28 +238,43 @@ public final class NamespaceStatusCalculator {
       return Optional.of(
           data >= NEARLY_FULL * WARNING_END ? Reason.NEARLY_FULL : Reason.INDEXES_NEARLY_FULL);
     }
-    // The other nodes take over data only if they have a replica to copy and lack some partitions.
-    int size = nodes.size();
-    boolean takesOver =
-        nodes
-            .getFirst()
-            .namespace()
-            .replicationFactor()
-            .map(factor -> factor > 1 && factor < size)
-            .is(true);
-    int shares =
-        PairedNodeIds.shares(
-            nodes.stream().skip(1).map(node -> node.info().nodeId()).toList(), /* replicas= */ 2);
-    return takesOver && fraction * size / shares >= (previous.isPresent() ? WARNING_END : 1)
-        ? Optional.of(Reason.NO_ROOM_FOR_NODE_LOSS)
-        : Optional.empty();
+    // Stop-writes and evictions are reported themselves.
+    if (previous.isEmpty() && nodes.stream().anyMatch(node -> node.namespace().isFull())) {
+      return Optional.empty();
+    }
+    if (nodes.stream()
+        .allMatch(
+            node ->
+                isLimitedByEviction(node) || evicts(node, CapacitySetting.EVICT_INDEXES_MEMORY))) {
+      return Optional.empty();
+    }
+    return nodeLoss(observed, name, previous.isPresent() ? 1 / WARNING_END : 1)
+        .map(_ -> Reason.NO_ROOM_FOR_NODE_LOSS);
+  }
+
+  /**
+   * Returns the loss of a node that would stop the writes to a namespace this many times as large.
+   */
+  static Optional<Assessment> nodeLoss(ObservedCluster observed, String name, double growth) {
+    List<String> pods = observed.pods().stream().map(ObservedPod::name).toList();
+    // No server starts in this forecast, so the eviction cutoff and the time do not matter.
+    if (!(ClusterCapacity.of(observed, pods, Instant.MAX)
+        instanceof Reading.Known(ClusterCapacity measured))) {
+      return Optional.empty();
+    }
+    List<String> caches = observed.spec().lifecycle().cacheNamespaces();
+    ClusterCapacity cluster = measured.grownBy(growth).acceptingEvictions(caches::contains);
+    return pods.stream()
+        .map(pod -> cluster.whileAway(List.of(pod)))
+        .filter(loss -> loss.breaches(Limit.Outcome.STOPS_WRITES).containsKey(name))
+        .findFirst();
   }
 
   /** A cache is meant to stay at its eviction threshold. */
   private static boolean isLimitedByEviction(Node node) {
     long threshold = node.storage().settings().getOrDefault(CapacitySetting.EVICT_USED, 0L);
     return evicts(node, CapacitySetting.EVICT_USED)
-        && threshold < node.storage().limitPercent()
+        && threshold < node.limitPercent()
         && node.used() < threshold + USAGE_STEP;
   }
 

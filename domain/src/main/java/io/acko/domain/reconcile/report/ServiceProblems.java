@@ -2,6 +2,8 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ExpectedConfig;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Limit;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
@@ -10,6 +12,7 @@ import io.acko.domain.observation.ObservedService;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -48,7 +51,8 @@ final class ServiceProblems {
         (name, status) ->
             status
                 .warning()
-                .ifPresent(reason -> problems.add(lowCapacity(observed, name, status, reason))));
+                .map(reason -> lowCapacity(observed, name, status, reason))
+                .ifPresent(problems::add));
     if (!changesConfig) {
       drift(observed).ifPresent(problems::add);
     }
@@ -97,24 +101,46 @@ final class ServiceProblems {
     };
   }
 
-  /** Gives the figure and the remedy of the storage or of the indexes, whichever is fuller. */
+  /** Without room for the loss of a node, a restart for larger storage would have to wait too. */
   private static Problem lowCapacity(
       ObservedCluster observed, String name, NamespaceStatus status, Reason reason) {
-    String start =
-        "Namespace "
-            + name
-            + (reason == Reason.NO_ROOM_FOR_NODE_LOSS
-                ? " would reach stop-writes after the loss of one node: "
-                : " is nearly full: ");
-    Problem ofStorage =
-        new Problem(
-            reason,
-            name,
-            start
-                + status.usedPercent()
-                + "% of its storage is used, and the limit is "
-                + status.limitPercent()
-                + "%");
+    // The figures follow those of the status, so that client load does not change the text.
+    Problem general = new Problem(reason, name, "Namespace " + name + ": " + reason.meaning());
+    Optional<Problem> stored =
+        observed.status().problems().stream().filter(general::isSameAs).findFirst();
+    if (stored.isPresent()
+        && status.equals(observed.status().namespaces().get(name))
+        && observed.status().trueCondition(ConditionType.RECONCILING).isEmpty()) {
+      return stored.get();
+    }
+    Optional<Assessment> loss =
+        NamespaceStatusCalculator.nodeLoss(
+            observed, name, 1 / NamespaceStatusCalculator.WARNING_END);
+    Optional<Problem> current =
+        reason == Reason.NO_ROOM_FOR_NODE_LOSS
+            ? noRoomForNodeLoss(observed, name)
+            : nearlyFull(observed, name, status, reason);
+    if (current.isEmpty()) {
+      return stored.orElse(general);
+    }
+    return loss.map(Assessment::advice).map(current.get()::withAction).orElse(current.get());
+  }
+
+  private static Optional<Problem> noRoomForNodeLoss(ObservedCluster observed, String name) {
+    return NamespaceStatusCalculator.nodeLoss(observed, name, /* growth= */ 1)
+        .map(loss -> loss.breaches(Limit.Outcome.STOPS_WRITES).get(name))
+        .map(
+            breach ->
+                new Problem(
+                    Reason.NO_ROOM_FOR_NODE_LOSS,
+                    name,
+                    "Namespace %s would reach stop-writes after the loss of one node: it would %s"
+                        .formatted(name, breach.describe())));
+  }
+
+  private static Optional<Problem> nearlyFull(
+      ObservedCluster observed, String name, NamespaceStatus status, Reason reason) {
+    String start = "Namespace " + name + " is nearly full: ";
     Optional<ObservedStorageUsage> fullest =
         observed.aerospike().nodes().values().stream()
             .flatMap(
@@ -125,24 +151,17 @@ final class ServiceProblems {
                         .map(all -> all.get(name))
                         .stream())
             .map(ObservedNamespace::storage)
-            .max(
-                Comparator.comparingInt(ObservedStorageUsage::indexesPercent)
-                    .thenComparingInt(one -> one.usedPercent().known().orElse(0)));
-    if (fullest.isEmpty()) {
-      return observed.status().problems().stream()
-          .filter(ofStorage::isSameAs)
-          .findFirst()
-          .orElse(ofStorage);
+            .max(Comparator.comparingInt(ObservedStorageUsage::indexesPercent));
+    if (reason == Reason.INDEXES_NEARLY_FULL) {
+      return fullest.map(storage -> new Problem(reason, name, start + storage.describeIndexes()));
     }
-    ObservedStorageUsage storage = fullest.get();
-    boolean indexesAreFuller =
-        storage.indexesPercent() * status.limitPercent() > 100 * status.usedPercent();
-    if (reason == Reason.INDEXES_NEARLY_FULL
-        || (reason == Reason.NO_ROOM_FOR_NODE_LOSS && indexesAreFuller)) {
-      return new Problem(reason, name, start + storage.describeIndexes())
-          .withAction(Reason.INDEXES_NEARLY_FULL.action());
-    }
-    return ofStorage.withAction(storage.howToEnlarge() + ", or add nodes");
+    String usage =
+        "%d%% of its storage is used, and the limit is %d%%"
+            .formatted(status.usedPercent(), status.limitPercent());
+    return fullest.map(
+        storage ->
+            new Problem(reason, name, start + usage)
+                .withAction(storage.howToEnlarge() + ", or add nodes"));
   }
 
   private static Optional<Problem> drift(ObservedCluster observed) {

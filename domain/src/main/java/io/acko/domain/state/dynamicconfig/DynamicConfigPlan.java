@@ -3,9 +3,11 @@ package io.acko.domain.state.dynamicconfig;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -14,6 +16,7 @@ import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.RestartReason;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -155,6 +158,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
                 one ->
                     whole
                         || one.requiresAllNodes()
+                        || raisesLimit(one)
                         || (speedsUpMigrations(one) && isMigrating(observed)))
             .toList();
     return DynamicSetting.allOf(update.change().commandsOf(changes))
@@ -176,6 +180,36 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       case "migrate-sleep" -> number(change.after(), 1) < number(change.before(), 1);
       default -> false;
     };
+  }
+
+  /** A restart waits for room on the other nodes, so it cannot apply the change that gives it. */
+  private static boolean raisesLimit(ParameterChange change) {
+    return switch (change.path().substring(change.path().lastIndexOf(' ') + 1)) {
+      case "stop-writes-used-pct" -> isRaised(change, CapacitySetting.USED_LIMIT.defaultValue());
+      case "stop-writes-sys-memory-pct" ->
+          isRaised(change, CapacitySetting.SYSTEM_MEMORY_LIMIT.defaultValue());
+      case "evict-used-pct",
+          "evict-indexes-memory-pct",
+          "indexes-memory-budget",
+          "stop-writes-count",
+          "stop-writes-size" ->
+          isRaised(change, /* serverDefault= */ 0);
+      case "stop-writes-avail-pct" ->
+          amount(change.after(), CapacitySetting.AVAILABLE_LIMIT.defaultValue())
+              < amount(change.before(), CapacitySetting.AVAILABLE_LIMIT.defaultValue());
+      default -> false;
+    };
+  }
+
+  /** A limit of 0 is disabled. */
+  private static boolean isRaised(ParameterChange change, long serverDefault) {
+    long before = amount(change.before(), serverDefault);
+    long after = amount(change.after(), serverDefault);
+    return before != 0 && (after == 0 || after > before);
+  }
+
+  private static long amount(Optional<String> value, long serverDefault) {
+    return value.flatMap(ConfNumberParser::size).map(BigInteger::longValue).orElse(serverDefault);
   }
 
   private static int number(Optional<String> value, int serverDefault) {

@@ -102,13 +102,6 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
         .map(Map.Entry::getKey);
   }
 
-  /** Returns the namespaces that have a lower factor in {@code others}. */
-  public Stream<String> raisedFrom(ReplicationFactors others) {
-    return others.byNamespace.entrySet().stream()
-        .filter(other -> byNamespace.getOrDefault(other.getKey(), 0) > other.getValue())
-        .map(Map.Entry::getKey);
-  }
-
   /** Returns whether a namespace that both contain has different factors. */
   public boolean differFrom(ReplicationFactors others) {
     return !commandsFrom(others).isEmpty();

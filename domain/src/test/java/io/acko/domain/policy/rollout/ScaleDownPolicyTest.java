@@ -144,14 +144,14 @@ class ScaleDownPolicyTest {
     cluster
         .podNames()
         .forEach(
-            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "450000"));
+            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "470000000"));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("InsufficientCapacity");
     cluster
         .podNames()
         .forEach(
-            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "400000"));
+            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "450000000"));
     assertThat(rescale(cluster).replicas()).isEqualTo(2);
   }
 

@@ -79,7 +79,7 @@ class ReplicationFactorPolicyTest {
   private static TestCluster tooFullForThreeReplicas() {
     TestCluster cluster = changing();
     for (String pod : cluster.podNames()) {
-      cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "295000000");
+      cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "550000000");
     }
     return cluster;
   }
@@ -89,7 +89,7 @@ class ReplicationFactorPolicyTest {
     TestCluster cluster = tooFullForThreeReplicas();
     assertThat(steps(cluster)).isEmpty();
     assertThat(cluster.status().phaseReason())
-        .contains("demo-0-0 has insufficient", "replication factor 3 in namespace test");
+        .contains("new replication factor", "85%", "stop-writes-used-pct");
   }
 
   @Test

@@ -191,11 +191,18 @@ class RefillPolicyTest {
     assertThat(commands()).containsExactly(ObservedRefill.KEEP);
   }
 
+  /** Only full nodes restart without room on the others, and only to get a higher limit. */
   private void fillNodes() {
     cluster
         .podNames()
         .forEach(
-            pod -> cluster.pod(pod).responses().set("namespace/test/data_used_bytes", "600000"));
+            pod ->
+                cluster
+                    .pod(pod)
+                    .responses()
+                    .set("namespace/test/data_used_bytes", "600000000")
+                    .set("namespace/test/storage-engine.stop-writes-used-pct", "60")
+                    .set("namespace/test/stop_writes", "true"));
   }
 
   @Test

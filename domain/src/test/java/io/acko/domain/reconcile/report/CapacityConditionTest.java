@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
@@ -82,14 +83,16 @@ class CapacityConditionTest {
   }
 
   @Test
-  void usageAroundAThresholdChangesTheStatusOnce() {
+  void usageAroundAThresholdChangesTheWarningOnce() {
     report("data_used_pct=47");
     ClusterStatus first = cluster.status();
     List.of(46, 48, 44, 47).forEach(used -> report("data_used_pct=" + used));
 
     assertThat(reason(ConditionType.DEGRADED)).contains("NoRoomForNodeLoss");
     assertThat(reason(ConditionType.READY)).isPresent();
-    assertThat(cluster.status()).isEqualTo(first);
+    assertThat(cluster.status().namespaces()).isEqualTo(first.namespaces());
+    assertThat(cluster.status().problem(Category.CAPACITY))
+        .isEqualTo(first.problem(Category.CAPACITY));
     report("data_used_pct=40");
     assertThat(events).containsExactly("CapacityLow", "CapacityRecovered");
   }

@@ -6,6 +6,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
@@ -33,14 +34,23 @@ class ServiceProblemsTest {
     report(values, Duration.ofMinutes(1));
   }
 
-  private void report(String values, Duration later) {
+  private void reportOnAll(String values) {
+    cluster.podNames().forEach(pod -> set(pod, values));
+    report(values);
+  }
+
+  private void set(String pod, String values) {
     for (String value : values.split(" ", -1)) {
       String[] pair = value.split("=", 2);
       cluster
-          .pod(POD)
+          .pod(pod)
           .responses()
           .set(pair[0].contains("/") ? pair[0] : "namespace/test/" + pair[0], pair[1]);
     }
+  }
+
+  private void report(String values, Duration later) {
+    set(POD, values);
     cluster.later(later).reconcile();
     cluster.lastResult().events().stream().map(ClusterEvent::reason).forEach(events::add);
   }
@@ -99,8 +109,8 @@ class ServiceProblemsTest {
 
   @Test
   void evictionIsReportedOnceAndIsNoRecovery() {
-    report("data_used_pct=48 evicted_objects=0");
-    report(EVICTS);
+    reportOnAll("data_used_pct=48 evicted_objects=0");
+    reportOnAll(EVICTS);
     assertThat(problem(Reason.RECORDS_EVICTED).message()).contains(POD, "357", "evict-used-pct");
     cluster.forgetReadings();
     report(EVICTS);
@@ -161,14 +171,15 @@ class ServiceProblemsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "indexes_memory_used_pct=75, 75%, raise indexes-memory-budget",
-    "data_used_pct=50, 50%, raise data-size",
-    FILE + "data_used_pct=50, 50%, raise filesize"
+    "indexes-memory-budget=10485760 indexes_memory_used_pct=75, 115%, set indexes-memory-budget to",
+    "data_used_pct=50, 77%, raise spec.size to 4",
+    FILE + "data_used_pct=60, 60%, raise spec.size to"
   })
   void adviceFitsWhatIsFull(String values, String figure, String advice) {
-    report(values + " data_total_bytes=1073741824");
-    assertThat(problem(Reason.NO_ROOM_FOR_NODE_LOSS).message()).contains(figure);
-    assertThat(problem(Reason.NO_ROOM_FOR_NODE_LOSS).action()).startsWith(advice);
+    reportOnAll(values);
+    Problem problem = cluster.status().problem(Category.CAPACITY).orElseThrow();
+    assertThat(problem.message()).contains(figure);
+    assertThat(problem.action()).contains(advice);
   }
 
   @Test

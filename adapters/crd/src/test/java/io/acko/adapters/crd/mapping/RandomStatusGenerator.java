@@ -116,6 +116,7 @@ final class RandomStatusGenerator {
                     some(this::text).toList(),
                     maybe(() -> one(Reason.values())),
                     count(),
+                    count(),
                     count()))),
         maybe(this::progress),
         maybe(() -> new LastBackup(text(), time(), time(), text())),

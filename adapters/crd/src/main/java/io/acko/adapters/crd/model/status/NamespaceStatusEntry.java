@@ -24,7 +24,10 @@ record NamespaceStatusEntry(
             "Records in the cluster, without replicas. Updated with other fields, or when it changes by 10% and at least 1000.")
         long records,
     @JsonPropertyDescription("Partitions that the nodes have left to send or receive.")
-        long migratingPartitions) {
+        long migratingPartitions,
+    @JsonPropertyDescription(
+            "Most disk space that a node has occupied, in bytes. It limits the deleted records that a cold start can load.")
+        Optional<Long> peakOccupiedBytes) {
 
   static NamespaceStatusEntry of(NamespaceStatus status) {
     return new NamespaceStatusEntry(
@@ -36,7 +39,8 @@ record NamespaceStatusEntry(
         status.fullSets(),
         status.warning().map(Reason::text),
         status.records(),
-        status.migratingPartitions());
+        status.migratingPartitions(),
+        Optional.of(status.peakOccupiedBytes()).filter(bytes -> bytes > 0));
   }
 
   NamespaceStatus toDomain() {
@@ -49,6 +53,7 @@ record NamespaceStatusEntry(
         fullSets,
         warning.flatMap(Reason::of),
         records,
-        migratingPartitions);
+        migratingPartitions,
+        peakOccupiedBytes.orElse(0L));
   }
 }

@@ -1,0 +1,107 @@
+package io.acko.domain.capacity;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The forecast for one change, compared with the cluster as it is.
+ *
+ * @param situation when the forecast applies, such as "without demo-0-1"
+ * @param loads the records after the change
+ */
+public record Assessment(
+    Change change,
+    String situation,
+    ClusterCapacity before,
+    Map<String, Load> loads,
+    Layout after) {
+
+  /** The kinds of change, which differ in what can make them fit. */
+  public enum Change {
+    /** Pods are away, and the others copy their records. */
+    ABSENCE,
+    /** Servers start, on their old storage or on new. */
+    START,
+    REMOVAL,
+    REPLICAS,
+    /** A size or a limit is edited. */
+    LIMITS,
+    /** It has no margin, so that the cluster from which a backup was taken can restore it. */
+    RESTORE
+  }
+
+  public Forecast forecast() {
+    return Forecast.of(
+        loads, after, change == Change.RESTORE ? Forecast.Margin.NONE : Forecast.Margin.INCLUDED);
+  }
+
+  /** Returns the limits that the change would reach, or exceed further. */
+  public List<Usage> breaches() {
+    Forecast forecast = forecast();
+    List<Usage> reached = forecast.reached();
+    return reached.isEmpty() || change == Change.RESTORE
+        ? reached
+        : forecast.worseThan(before.forecast());
+  }
+
+  /** Returns the first breach of each namespace that has this outcome. */
+  public SortedMap<String, Usage> breaches(Limit.Outcome outcome) {
+    SortedMap<String, Usage> first = new TreeMap<>();
+    breaches().stream()
+        .filter(breach -> breach.limit().outcome() == outcome)
+        .forEach(breach -> first.putIfAbsent(breach.namespace(), breach));
+    return first;
+  }
+
+  /** Returns the smallest changes of which each lets this one pass; empty if none does. */
+  public List<String> remedies() {
+    return new Remedies(this).find();
+  }
+
+  /** Returns the remedies as one clause. */
+  public String advice() {
+    List<String> remedies = remedies();
+    return remedies.isEmpty()
+        ? "no higher limit or number of pods is enough, so add storage or delete records"
+        : String.join(", or ", remedies);
+  }
+
+  /** Describes a breach with its outcome, the expected figure and the setting. */
+  public String describe(Usage breach) {
+    String outcome = breach.evicts() ? "evict records" : "stop writes";
+    return "namespace %s would %s %s: it would %s"
+        .formatted(breach.namespace(), outcome, situation, breach.describe());
+  }
+
+  /** Describes a breach and what avoids it. */
+  public String explain(Usage breach) {
+    return describe(breach) + "; " + advice();
+  }
+
+  /** Returns the same change after {@code eviction-reset}, which lets evicted records return. */
+  public Assessment withoutCutoff(String namespace) {
+    SortedMap<String, Load> changed = new TreeMap<>(loads);
+    changed.computeIfPresent(namespace, (_, load) -> load.withoutCutoff());
+    return new Assessment(
+        change,
+        situation,
+        before,
+        changed,
+        after.withEach(node -> node.withStorage(namespace, NodeStorage::withoutCutoff)));
+  }
+
+  Assessment with(Layout other) {
+    return new Assessment(change, situation, before, loads, other);
+  }
+
+  Assessment grownBy(double factor) {
+    return new Assessment(
+        change,
+        situation,
+        before.grownBy(factor),
+        new ClusterCapacity(loads, after).grownBy(factor).loads(),
+        after);
+  }
+}

@@ -1,0 +1,178 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The records of a cluster and the nodes that hold them. Each kind of change has one method.
+ *
+ * @param loads by namespace
+ */
+public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
+
+  /**
+   * Measures a cluster. A member that does not serve is taken to be like the others.
+   *
+   * @return unknown if no member serves, or if one omits a figure
+   */
+  public static Reading<ClusterCapacity> of(
+      ObservedCluster observed, List<String> members, Instant now) {
+    return new Measurement(observed, members, now).capacity();
+  }
+
+  /**
+   * Returns the namespaces that one spec brings closer to an eviction than another, whatever they
+   * hold. This is all that can be said while no server reports its usage.
+   */
+  public static List<String> evictingSooner(
+      ClusterSpec before, ClusterSpec after, ObjectNames names) {
+    List<Usage> earlier = thresholds(before, before.size(), names);
+    return thresholds(after, before.size(), names).stream()
+        .filter(usage -> ReplicationFactors.of(before).namespaces().contains(usage.namespace()))
+        .filter(
+            usage ->
+                earlier.stream()
+                    .noneMatch(old -> old.hasSameSubjectAs(usage) && old.ratio() >= usage.ratio()))
+        .map(Usage::namespace)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the part of each eviction threshold that one record takes, in each rack. */
+  private static List<Usage> thresholds(ClusterSpec spec, int size, ObjectNames names) {
+    SortedMap<String, Load> shares = new TreeMap<>();
+    SortedMap<String, NodeStorage> storage = new TreeMap<>();
+    ReplicationFactors.of(spec)
+        .byNamespace()
+        .forEach(
+            (name, factor) -> {
+              shares.put(
+                  name,
+                  Load.of(/* records= */ 1, /* dataBytes= */ 1).times(Math.min(factor, size)));
+              storage.put(name, NodeStorage.empty(NamespaceLimits.UNMEASURED));
+            });
+    NodeCapacity node =
+        new NodeCapacity(
+            "any",
+            new Reading.Unknown<>("not reported"),
+            storage,
+            new NodeMemory(0, 0, 0),
+            /* starts= */ true);
+    return spec.racks().stream()
+        .flatMap(
+            rack -> new NodeForecast(node.asSpecified(spec, rack, names), shares).usages().stream())
+        .filter(Usage::evicts)
+        .toList();
+  }
+
+  /** Returns the forecast without a change. */
+  public Forecast forecast() {
+    return Forecast.of(loads, layout, Forecast.Margin.INCLUDED);
+  }
+
+  /** The other nodes restore the replicas as soon as a node has left, even if it returns. */
+  public Assessment whileAway(List<String> pods) {
+    Layout others = layout.without(pods);
+    SortedMap<String, Load> copied = new TreeMap<>(loads);
+    // With one replica there is nothing to copy from, so the others keep their share.
+    copied.replaceAll(
+        (name, load) -> layout.replicas().getOrDefault(name, 1) > 1 ? load : load.times(0));
+    return new Assessment(
+        Assessment.Change.ABSENCE, "while " + names(pods) + " away", this, copied, others);
+  }
+
+  /**
+   * Assesses the start of these pods; {@code start} returns a {@link NodeCapacity#restarted} node.
+   */
+  public Assessment starting(List<String> pods, UnaryOperator<NodeCapacity> start) {
+    Layout after = layout.with(pods, start);
+    boolean loadsDead =
+        after.nodes().stream()
+            .filter(NodeCapacity::starts)
+            .flatMap(node -> node.namespaces().values().stream())
+            .anyMatch(storage -> storage.deadBytes() > 0);
+    return assess(
+        Assessment.Change.START,
+        "when " + names(pods) + " started" + (loadsDead ? " and deleted records return" : ""),
+        after);
+  }
+
+  /** Assesses new pods. */
+  public Assessment adding(List<String> pods) {
+    ClusterCapacity grown = with(layout.withMore(pods));
+    return grown.starting(pods, node -> node.restarted(List.of()));
+  }
+
+  public Assessment removing(List<String> pods) {
+    return assess(
+        Assessment.Change.REMOVAL, "without " + String.join(", ", pods), layout.without(pods));
+  }
+
+  public Assessment withReplicas(Map<String, Integer> factors) {
+    return assess(
+        Assessment.Change.REPLICAS,
+        "with the new replication factor",
+        layout.withReplicas(factors));
+  }
+
+  /** Assesses other sizes or limits for these pods. */
+  public Assessment withLimits(List<String> pods, UnaryOperator<NodeCapacity> edit) {
+    return assess(Assessment.Change.LIMITS, "with the new settings", layout.with(pods, edit));
+  }
+
+  /** Assesses a restore, whose records are taken to replace those of the namespace. */
+  public Assessment restoring(String namespace, Load backup) {
+    SortedMap<String, Load> restored = new TreeMap<>(loads);
+    restored.put(namespace, backup);
+    return new Assessment(
+        Assessment.Change.RESTORE, "with the records of the backup", this, restored, layout);
+  }
+
+  /** Returns the cluster after a change. */
+  public ClusterCapacity with(Layout other) {
+    return new ClusterCapacity(loads, other);
+  }
+
+  /** Returns the cluster with this many times its records. */
+  public ClusterCapacity grownBy(double factor) {
+    SortedMap<String, Load> grown = new TreeMap<>(loads);
+    grown.replaceAll((_, load) -> load.times(factor));
+    return new ClusterCapacity(grown, layout);
+  }
+
+  /** Leaves out the evictions of the namespaces in which the user accepts them. */
+  public ClusterCapacity acceptingEvictions(Predicate<String> accepted) {
+    SortedMap<String, Load> changed = new TreeMap<>(loads);
+    changed.replaceAll(
+        (name, load) ->
+            accepted.test(name)
+                ? new Load(
+                    load.records(),
+                    load.dataBytes(),
+                    load.indexBytes(),
+                    load.sets(),
+                    /* evictable= */ false,
+                    Optional.empty())
+                : load);
+    return new ClusterCapacity(changed, layout);
+  }
+
+  private Assessment assess(Assessment.Change change, String situation, Layout after) {
+    return new Assessment(change, situation, this, loads, after);
+  }
+
+  private static String names(List<String> pods) {
+    return String.join(", ", pods) + (pods.size() == 1 ? " is" : " are");
+  }
+}

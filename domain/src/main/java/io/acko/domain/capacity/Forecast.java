@@ -1,0 +1,68 @@
+package io.acko.domain.capacity;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What each node of a layout would use of each limit that applies to it. */
+public record Forecast(List<Usage> usages) {
+  private static final int PARTITIONS = 4096;
+  private static final int STANDARD_DEVIATIONS = 3;
+
+  /** For the records that clients add while the change runs. */
+  private static final double GROWTH = 1.02;
+
+  /** Differences below this come from rounding. */
+  private static final double SAME = 1.0001;
+
+  /** Whether to allow for uneven shares and growth. */
+  public enum Margin {
+    INCLUDED,
+    NONE
+  }
+
+  public Forecast {
+    usages = List.copyOf(usages);
+  }
+
+  /** Spreads the load of each namespace over the nodes that have it. */
+  public static Forecast of(Map<String, Load> loads, Layout layout, Margin margin) {
+    SortedMap<String, Load> shares = new TreeMap<>();
+    loads.forEach(
+        (name, load) -> {
+          double share = layout.share(name);
+          shares.put(name, load.times(margin == Margin.NONE ? share : withMargin(share, load)));
+        });
+    return new Forecast(
+        layout.nodes().stream()
+            .flatMap(node -> new NodeForecast(node, shares).usages().stream())
+            .toList());
+  }
+
+  /** Returns the limits that are reached, in the order of {@link Limit} and the fullest first. */
+  public List<Usage> reached() {
+    return usages.stream()
+        .filter(Usage::isReached)
+        .sorted(Comparator.comparing(Usage::limit).thenComparingDouble(usage -> -usage.ratio()))
+        .toList();
+  }
+
+  /** Returns the reached limits, except those that were exceeded at least as far before. */
+  List<Usage> worseThan(Forecast before) {
+    return reached().stream()
+        .filter(
+            usage ->
+                before.usages.stream()
+                    .noneMatch(
+                        old -> old.hasSameSubjectAs(usage) && old.ratio() * SAME >= usage.ratio()))
+        .toList();
+  }
+
+  /** Hashes assign records to partitions and partitions to nodes, so both counts are binomial. */
+  private static double withMargin(double share, Load load) {
+    double variance = share * (1 - share) * (1.0 / PARTITIONS + 1 / Math.max(1, load.records()));
+    return Math.min(1, share + STANDARD_DEVIATIONS * Math.sqrt(variance)) * GROWTH;
+  }
+}

@@ -1,0 +1,73 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.aerospike.config.PairedNodeIds;
+import io.acko.domain.failure.Reading;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that hold the records at some point of a change.
+ *
+ * @param replicas the replication factor of each namespace
+ */
+public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
+  public Layout {
+    nodes = List.copyOf(nodes);
+  }
+
+  public Optional<NodeCapacity> node(String pod) {
+    return nodes.stream().filter(node -> node.pod().equals(pod)).findFirst();
+  }
+
+  public Layout without(Collection<String> pods) {
+    return new Layout(nodes.stream().filter(node -> !pods.contains(node.pod())).toList(), replicas);
+  }
+
+  /** Adds running nodes that are like the last one. */
+  public Layout withMore(List<String> pods) {
+    return new Layout(
+        Stream.concat(nodes.stream(), pods.stream().map(pod -> nodes.getLast().copyAs(pod)))
+            .toList(),
+        replicas);
+  }
+
+  /** Changes the nodes of these pods. */
+  public Layout with(Collection<String> pods, UnaryOperator<NodeCapacity> change) {
+    return withEach(node -> pods.contains(node.pod()) ? change.apply(node) : node);
+  }
+
+  /** Replaces the factors of the given namespaces. */
+  public Layout withReplicas(Map<String, Integer> factors) {
+    SortedMap<String, Integer> changed = new TreeMap<>(replicas);
+    changed.putAll(factors);
+    return new Layout(nodes, changed);
+  }
+
+  Layout withEach(UnaryOperator<NodeCapacity> change) {
+    return new Layout(nodes.stream().map(change).toList(), replicas);
+  }
+
+  Layout withLimits(String namespace, UnaryOperator<NamespaceLimits> change) {
+    return withEach(
+        node ->
+            node.withStorage(
+                namespace, storage -> storage.withLimits(change.apply(storage.limits()))));
+  }
+
+  /** Returns the part of one replica that the fullest node holds on average, up to 1. */
+  double share(String namespace) {
+    List<Reading<String>> ids =
+        nodes.stream()
+            .filter(node -> node.namespaces().containsKey(namespace))
+            .map(NodeCapacity::id)
+            .toList();
+    int factor = replicas.getOrDefault(namespace, 1);
+    return (double) factor / Math.max(factor, PairedNodeIds.shares(ids, factor));
+  }
+}

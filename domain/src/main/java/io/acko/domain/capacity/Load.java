@@ -1,0 +1,67 @@
+package io.acko.domain.capacity;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One replica of all records of a namespace.
+ *
+ * @param indexBytes the primary, set and secondary indexes
+ * @param sets the part of each set
+ * @param evictable false only if it is known that no record has a TTL
+ * @param evictionCutoff the expiration time up to which records were evicted, while it is ahead
+ */
+public record Load(
+    double records,
+    double dataBytes,
+    double indexBytes,
+    Map<String, OfSet> sets,
+    boolean evictable,
+    Optional<Instant> evictionCutoff) {
+  private static final int INDEX_ENTRY_BYTES = 64;
+
+  /** The records of one set. */
+  public record OfSet(double records, double dataBytes) {
+    OfSet plus(OfSet other) {
+      return new OfSet(records + other.records, dataBytes + other.dataBytes);
+    }
+  }
+
+  /** Returns the load of records whose TTLs, sets and secondary indexes are not known. */
+  public static Load of(long records, long dataBytes) {
+    return new Load(
+        (double) records,
+        (double) dataBytes,
+        (double) records * INDEX_ENTRY_BYTES,
+        Map.of(),
+        /* evictable= */ true,
+        Optional.empty());
+  }
+
+  Load times(double factor) {
+    SortedMap<String, OfSet> scaled = new TreeMap<>();
+    sets.forEach(
+        (name, set) -> scaled.put(name, new OfSet(set.records * factor, set.dataBytes * factor)));
+    return new Load(
+        records * factor,
+        dataBytes * factor,
+        indexBytes * factor,
+        scaled,
+        evictable,
+        evictionCutoff);
+  }
+
+  /** Adds records of the same mean size. */
+  Load plusBytes(double bytes) {
+    double factor = dataBytes > 0 ? 1 + bytes / dataBytes : 1;
+    return new Load(
+        records * factor, dataBytes + bytes, indexBytes * factor, sets, evictable, evictionCutoff);
+  }
+
+  Load withoutCutoff() {
+    return new Load(records, dataBytes, indexBytes, sets, evictable, Optional.empty());
+  }
+}

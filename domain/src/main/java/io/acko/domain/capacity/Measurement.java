@@ -1,0 +1,251 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedContents;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.PodSpecHash;
+import io.acko.domain.status.NamespaceStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Derives the load and the layout from what the servers report. */
+final class Measurement {
+  private final ObservedCluster observed;
+  private final List<String> members;
+  private final Instant now;
+  private final List<Server> servers = new ArrayList<>();
+
+  private record Server(
+      String pod, AerospikeNodeInfo info, SortedMap<String, ObservedNamespace> namespaces) {}
+
+  Measurement(ObservedCluster observed, List<String> members, Instant now) {
+    this.observed = observed;
+    this.members = members;
+    this.now = now;
+    // A namespace that the spec removes may fill up on its last nodes.
+    Set<String> desired = ReplicationFactors.of(observed.spec()).namespaces();
+    for (String pod : members) {
+      if (observed.node(pod) instanceof Reading.Known(var info)
+          && info.namespaces() instanceof Reading.Known(var all)
+          && hasJoined(all)) {
+        SortedMap<String, ObservedNamespace> kept = new TreeMap<>(all);
+        kept.keySet().retainAll(desired);
+        servers.add(new Server(pod, info, kept));
+      }
+    }
+  }
+
+  Reading<ClusterCapacity> capacity() {
+    if (servers.isEmpty()) {
+      return new Reading.Unknown<>("no Aerospike node reports its usage");
+    }
+    Optional<String> omitted = servers.stream().flatMap(Measurement::omittedFigures).findFirst();
+    if (omitted.isPresent()) {
+      return new Reading.Unknown<>(omitted.get());
+    }
+    SortedMap<String, List<ObservedNamespace>> byName = new TreeMap<>();
+    servers.forEach(
+        server ->
+            server
+                .namespaces()
+                .forEach(
+                    (name, one) -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(one)));
+    SortedMap<String, Load> loads = new TreeMap<>();
+    SortedMap<String, Integer> replicas = new TreeMap<>();
+    byName.forEach(
+        (name, nodes) -> {
+          loads.put(name, load(name, nodes));
+          replicas.put(name, (int) max(nodes, ObservedNamespace::configuredReplicationFactor));
+        });
+    Layout serving = new Layout(servers.stream().map(this::node).toList(), replicas);
+    return new Reading.Known<>(
+        new ClusterCapacity(
+            loads,
+            serving.withMore(
+                members.stream().filter(pod -> serving.node(pod).isEmpty()).toList())));
+  }
+
+  private static boolean hasJoined(Map<String, ObservedNamespace> namespaces) {
+    return namespaces.values().stream().noneMatch(one -> one.replicationFactor().is(0));
+  }
+
+  private static Stream<String> omittedFigures(Server server) {
+    List<Reading<?>> figures =
+        new ArrayList<>(
+            List.of(
+                server.info().host().freeMemoryPercent(), server.info().host().freeMemoryBytes()));
+    for (ObservedNamespace one : server.namespaces().values()) {
+      ObservedStorageUsage storage = one.storage();
+      figures.addAll(
+          List.of(
+              one.objects(),
+              one.masterObjects(),
+              one.replicationFactor(),
+              one.configuredReplicationFactor(),
+              storage.totalBytes(),
+              storage.usedBytes(),
+              storage.availablePercent(),
+              storage.usedPercentLimit(),
+              storage.availablePercentLimit(),
+              storage.systemMemoryPercentLimit(),
+              storage.contents().indexBytes()));
+    }
+    return figures.stream()
+        .flatMap(figure -> figure.unknownReason().stream())
+        .map(why -> server.pod() + " did not report its usage: " + why);
+  }
+
+  private Load load(String name, List<ObservedNamespace> nodes) {
+    SortedMap<String, Load.OfSet> sets = new TreeMap<>();
+    nodes.forEach(
+        one ->
+            one.storage()
+                .contents()
+                .sets()
+                .forEach(
+                    (set, usage) ->
+                        sets.merge(
+                            set,
+                            new Load.OfSet((double) usage.records(), (double) usage.dataBytes()),
+                            Load.OfSet::plus)));
+    Load allCopies =
+        new Load(
+            sum(nodes, ObservedNamespace::objects),
+            sum(nodes, one -> one.storage().usedBytes()),
+            sum(nodes, one -> one.storage().contents().indexBytes()),
+            sets,
+            nodes.stream().anyMatch(Measurement::mayHaveTtls),
+            nodes.stream()
+                .map(one -> one.storage().evictionCutoff())
+                .max(Instant::compareTo)
+                .filter(now::isBefore));
+    return allCopies.times(oneReplicaOf(name, nodes));
+  }
+
+  /** Returns one replica as a part of the reported copies, whose number varies in a migration. */
+  private double oneReplicaOf(String name, List<ObservedNamespace> nodes) {
+    double withSilentNodes = Math.max(1, max(nodes, ObservedNamespace::clusterSize) / nodes.size());
+    double records = sum(nodes, ObservedNamespace::masterObjects) * withSilentNodes;
+    if (servers.size() < members.size()) {
+      // An absent member may have the only copy of some records.
+      records =
+          Math.max(records, status(name).map(NamespaceStatus::records).orElse(0L).doubleValue());
+    }
+    double byMasters = records / Math.max(1, sum(nodes, ObservedNamespace::objects));
+    if (sum(nodes, one -> one.partitions().migrating()) > 0) {
+      return byMasters;
+    }
+    return Math.max(byMasters, withSilentNodes / max(nodes, ObservedNamespace::replicationFactor));
+  }
+
+  /** The count is that of the last nsup cycle, so it proves something only while it matches. */
+  private static boolean mayHaveTtls(ObservedNamespace namespace) {
+    return namespace.hasExpirations()
+        || !namespace.storage().contents().recordsWithoutTtl().equals(namespace.objects());
+  }
+
+  private NodeCapacity node(Server server) {
+    SortedMap<String, NodeStorage> namespaces = new TreeMap<>();
+    double memoryOfRecords = 0;
+    for (Map.Entry<String, ObservedNamespace> namespace : server.namespaces().entrySet()) {
+      NodeStorage storage = storage(namespace.getKey(), namespace.getValue());
+      ObservedStorageUsage usage = namespace.getValue().storage();
+      namespaces.put(namespace.getKey(), storage);
+      memoryOfRecords +=
+          storage.memoryBytes(value(usage.usedBytes()), value(usage.contents().indexBytes()));
+    }
+    return new NodeCapacity(
+        server.pod(),
+        server.info().nodeId(),
+        namespaces,
+        memory(server, memoryOfRecords),
+        /* starts= */ false);
+  }
+
+  /**
+   * Removed records stay on disk until their block is written again. The server reuses freed blocks
+   * before untouched ones, so they take at most the room that was ever occupied (8.1.2).
+   */
+  private NodeStorage storage(String name, ObservedNamespace namespace) {
+    ObservedStorageUsage usage = namespace.storage();
+    NamespaceLimits limits = NamespaceLimits.of(usage);
+    double used = value(usage.usedBytes());
+    double overhead = Math.max(0, usage.occupiedBytes() - used);
+    if (limits.medium() == NamespaceLimits.Medium.MEMORY) {
+      return new NodeStorage(limits, overhead, 0, 0);
+    }
+    long peak =
+        Math.max(
+            usage.occupiedBytes(), status(name).map(NamespaceStatus::peakOccupiedBytes).orElse(0L));
+    double room =
+        Math.max(0, Math.min(peak, limits.totalBytes()) - limits.leastOverheadBytes() - used);
+    ObservedContents contents = usage.contents();
+    double recordBytes = value(namespace.objects()) > 0 ? used / value(namespace.objects()) : room;
+    // Only the master counts a delete, and no statistic counts truncated records.
+    double deleted =
+        contents.truncated()
+            ? room
+            : contents.deletes() * value(namespace.replicationFactor()) * recordBytes;
+    double withEvicted = Math.min(room, deleted + contents.evictions() * recordBytes);
+    return new NodeStorage(
+        limits,
+        overhead,
+        usage.hasEvictionCutoff() ? Math.min(room, deleted) : withEvicted,
+        withEvicted);
+  }
+
+  private NodeMemory memory(Server server, double ofRecords) {
+    double freePercent = value(server.info().host().freeMemoryPercent());
+    // The percentage is rounded down, and a smaller whole is the cautious estimate.
+    double whole = 100 * value(server.info().host().freeMemoryBytes()) / (freePercent + 1);
+    return new NodeMemory(
+        whole, whole * (100 - freePercent) / 100 - ofRecords, podLimit(server.pod()));
+  }
+
+  private double podLimit(String pod) {
+    ClusterSpec spec = observed.spec();
+    double desired = NodeMemory.limitIn(spec);
+    double applied = observed.resource().appliedSpec().map(NodeMemory::limitIn).orElse(desired);
+    if (desired == applied) {
+      return desired;
+    }
+    ObservedPod running = observed.pod(pod).orElseThrow();
+    boolean isUpdated =
+        spec.rack(running.rack())
+            .filter(rack -> PodSpecHash.digest(spec, rack).equals(running.revision().podSpecHash()))
+            .isPresent();
+    return isUpdated ? desired : applied;
+  }
+
+  private Optional<NamespaceStatus> status(String name) {
+    return Optional.ofNullable(observed.status().namespaces().get(name));
+  }
+
+  private static double sum(
+      List<ObservedNamespace> nodes, Function<ObservedNamespace, Reading<Long>> figure) {
+    return nodes.stream().map(figure).mapToDouble(Measurement::value).sum();
+  }
+
+  private static double max(
+      List<ObservedNamespace> nodes, Function<ObservedNamespace, Reading<Integer>> figure) {
+    return nodes.stream().map(figure).mapToDouble(Measurement::value).max().orElse(0);
+  }
+
+  private static double value(Reading<? extends Number> figure) {
+    return figure.known().map(Number::doubleValue).orElse(0.0);
+  }
+}

@@ -1,0 +1,68 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * One node of a {@link Layout}.
+ *
+ * @param id its node ID, which decides whether it has a partner (ADR 0091)
+ * @param starts whether its server starts in the change, and loads what its storage holds
+ */
+public record NodeCapacity(
+    String pod,
+    Reading<String> id,
+    Map<String, NodeStorage> namespaces,
+    NodeMemory memory,
+    boolean starts) {
+
+  /** Returns the node with the limits of a rack. It drops namespaces that the spec lacks. */
+  public NodeCapacity asSpecified(ClusterSpec spec, Rack rack, ObjectNames names) {
+    SortedMap<String, NodeStorage> configured = new TreeMap<>();
+    NamespaceLimits.blocks(spec, rack, names)
+        .forEach(
+            (name, block) -> {
+              NodeStorage storage = namespaces.get(name);
+              if (storage != null) {
+                configured.put(name, storage.withLimits(storage.limits().configuredBy(block)));
+              }
+            });
+    return new NodeCapacity(
+        pod, id, configured, memory.withPodLimit(NodeMemory.limitIn(spec)), starts);
+  }
+
+  /** Returns the node as it starts again, with these namespaces empty. */
+  public NodeCapacity restarted(Collection<String> emptied) {
+    SortedMap<String, NodeStorage> kept = new TreeMap<>(namespaces);
+    emptied.forEach(
+        name -> kept.computeIfPresent(name, (_, storage) -> NodeStorage.empty(storage.limits())));
+    return new NodeCapacity(pod, id, kept, memory, /* starts= */ true);
+  }
+
+  /** Returns another running node with the same limits. */
+  NodeCapacity copyAs(String name) {
+    return new NodeCapacity(
+        name,
+        new Reading.Unknown<>("not reported"),
+        restarted(namespaces.keySet()).namespaces,
+        memory,
+        /* starts= */ false);
+  }
+
+  NodeCapacity withStorage(String namespace, UnaryOperator<NodeStorage> change) {
+    SortedMap<String, NodeStorage> changed = new TreeMap<>(namespaces);
+    changed.computeIfPresent(namespace, (_, storage) -> change.apply(storage));
+    return new NodeCapacity(pod, id, changed, memory, starts);
+  }
+
+  NodeCapacity withPodLimit(double bytes) {
+    return new NodeCapacity(pod, id, namespaces, memory.withPodLimit(bytes), starts);
+  }
+}

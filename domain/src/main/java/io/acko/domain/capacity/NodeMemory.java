@@ -1,0 +1,43 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.PodSettings;
+import io.acko.domain.spec.Quantity;
+import java.math.BigDecimal;
+
+/**
+ * The memory of one node, which its namespaces share.
+ *
+ * @param systemBytes what the server takes for the whole: its host or, if tracked, its cgroup
+ * @param otherBytes the part of that which is used, but not by records and indexes
+ * @param podLimitBytes the limit of the server container; 0 for none
+ */
+public record NodeMemory(double systemBytes, double otherBytes, double podLimitBytes) {
+  private static final double IDLE_BYTES =
+      (double) PodSettings.IDLE_SERVER_MEBIBYTES * Usage.MEBIBYTE;
+
+  /** The system memory is derived from a rounded percentage. */
+  private static final double ROUNDING = 1.1;
+
+  /** Returns the memory limit of the server container in bytes; 0 for none. */
+  public static double limitIn(ClusterSpec spec) {
+    return spec.pod()
+        .serverResources()
+        .text("limits", "memory")
+        .flatMap(Quantity::parse)
+        .map(BigDecimal::doubleValue)
+        .orElse(0.0);
+  }
+
+  NodeMemory withPodLimit(double bytes) {
+    boolean tracksCgroup =
+        bytes > 0 && podLimitBytes > 0 && systemBytes <= podLimitBytes * ROUNDING;
+    return new NodeMemory(
+        tracksCgroup ? systemBytes * bytes / podLimitBytes : systemBytes, otherBytes, bytes);
+  }
+
+  /** The preflight shows whether an empty server runs with less than the usual amount. */
+  double idleBytes() {
+    return podLimitBytes > IDLE_BYTES ? IDLE_BYTES : 0;
+  }
+}

@@ -1,0 +1,235 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Searches for the smallest changes that make another one fit. Each has passed the forecast. */
+final class Remedies {
+  /** The advice must still be enough when the user has followed it. */
+  private static final double RESERVE = 1.03;
+
+  private static final int MAX_ENLARGEMENT = 1024;
+
+  private final Assessment assessment;
+  private final List<Usage> breaches;
+
+  /** A setting with its new value, and the layout that has it. */
+  private record Edit(String text, Layout layout) {}
+
+  Remedies(Assessment assessment) {
+    this.assessment = assessment.grownBy(RESERVE);
+    this.breaches = this.assessment.breaches();
+  }
+
+  List<String> find() {
+    if (breaches.isEmpty()) {
+      return List.of();
+    }
+    if (breaches.stream().anyMatch(breach -> breach.limit() == Limit.EVICTION_CUTOFF)) {
+      return Stream.concat(Stream.of("wait until then"), resetCutoff().stream()).toList();
+    }
+    return Stream.of(morePods(), higherLimits(), largerStorage())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private boolean fits(Layout layout) {
+    return assessment.with(layout).breaches().isEmpty();
+  }
+
+  private Optional<String> resetCutoff() {
+    String namespace = breaches.getFirst().namespace();
+    if (assessment.withoutCutoff(namespace).breaches().stream()
+        .anyMatch(breach -> breach.namespace().equals(namespace))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "run asinfo -v 'eviction-reset:namespace=%s' in one pod".formatted(namespace));
+  }
+
+  private Optional<String> morePods() {
+    int present = assessment.before().layout().nodes().size();
+    if (assessment.change() == Assessment.Change.REMOVAL) {
+      return Optional.of("keep " + present + " pods");
+    }
+    Layout layout = assessment.after();
+    for (int size = present + 1; size <= ClusterSpec.MAX_SIZE; size++) {
+      layout = layout.withMore(List.of("pod " + size));
+      if (fits(layout)) {
+        return Optional.of(inOwnChange("raise spec.size to " + size));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> higherLimits() {
+    Layout layout = assessment.after();
+    List<String> edits = new ArrayList<>();
+    // Each edit removes at least one breach.
+    for (int i = 0; i < breaches.size() && !fits(layout); i++) {
+      Optional<Edit> edit = raise(assessment.with(layout).breaches().getFirst(), layout);
+      if (edit.isEmpty()) {
+        return Optional.empty();
+      }
+      edits.add(edit.get().text());
+      layout = edit.get().layout();
+    }
+    return fits(layout)
+        ? Optional.of(settingChange("set " + String.join(" and ", edits)))
+        : Optional.empty();
+  }
+
+  private Optional<Edit> raise(Usage breach, Layout layout) {
+    long percent = (long) (100 * breach.expected() / breach.whole()) + 1;
+    long mebibytes = roundedUp(breach.expected() / Usage.MEBIBYTE);
+    long bytes = mebibytes * Usage.MEBIBYTE;
+    long records = roundedUp(breach.expected());
+    return switch (breach.limit()) {
+      // A threshold at the stop-writes limit would never evict.
+      case EVICT_USED ->
+          percent < limits(breach).limitPercent()
+              ? percentage(breach, layout, CapacitySetting.EVICT_USED, percent)
+              : Optional.empty();
+      case EVICT_INDEXES ->
+          percentage(breach, layout, CapacitySetting.EVICT_INDEXES_MEMORY, percent);
+      case USED -> percentage(breach, layout, CapacitySetting.USED_LIMIT, percent);
+      case AVAILABLE -> percentage(breach, layout, CapacitySetting.AVAILABLE_LIMIT, 100 - percent);
+      case SYSTEM_MEMORY ->
+          percentage(breach, layout, CapacitySetting.SYSTEM_MEMORY_LIMIT, percent);
+      case INDEXES ->
+          edit(
+              breach,
+              mebibytes + "M",
+              layout,
+              limits -> limits.with(CapacitySetting.INDEXES_MEMORY_BUDGET, bytes));
+      case SET_RECORDS ->
+          edit(
+              breach,
+              String.valueOf(records),
+              layout,
+              limits ->
+                  limits.withQuota(
+                      breach.set(), quota -> new NamespaceLimits.Quota(records, quota.bytes())));
+      case SET_BYTES ->
+          edit(
+              breach,
+              mebibytes + "M",
+              layout,
+              limits ->
+                  limits.withQuota(
+                      breach.set(), quota -> new NamespaceLimits.Quota(quota.records(), bytes)));
+      case POD_MEMORY ->
+          canRestart()
+              ? Optional.of(
+                  new Edit(
+                      "%s to %dMi".formatted(breach.limit().setting(), mebibytes),
+                      layout.withEach(node -> node.withPodLimit((double) bytes))))
+              : Optional.empty();
+      case EVICTION_CUTOFF, FREE_BLOCKS -> Optional.empty();
+    };
+  }
+
+  private Optional<Edit> percentage(
+      Usage breach, Layout layout, CapacitySetting setting, long value) {
+    if (value <= 0 || value >= 100) {
+      return Optional.empty();
+    }
+    return edit(breach, String.valueOf(value), layout, limits -> limits.with(setting, value));
+  }
+
+  private Optional<Edit> edit(
+      Usage breach, String value, Layout layout, UnaryOperator<NamespaceLimits> change) {
+    String owner = breach.set().isEmpty() ? "" : " of set " + breach.set();
+    return Optional.of(
+        new Edit(
+            breach.limit().setting() + owner + " to " + value + in(breach),
+            layout.withLimits(breach.namespace(), change)));
+  }
+
+  private Optional<String> largerStorage() {
+    Usage breach = breaches.getFirst();
+    NamespaceLimits limits = limits(breach);
+    if (limits.medium() == NamespaceLimits.Medium.DEVICES || !canRestart()) {
+      return Optional.empty();
+    }
+    long step = limits.parts() * NamespaceLimits.BLOCK_BYTES;
+    LongPredicate isEnough =
+        blocks ->
+            fits(
+                assessment
+                    .after()
+                    .withLimits(breach.namespace(), one -> one.withAtLeast(blocks * step)));
+    long tooFew = limits.totalBytes() / step;
+    long enough = tooFew * MAX_ENLARGEMENT;
+    if (!isEnough.test(enough)) {
+      return Optional.empty();
+    }
+    while (enough - tooFew > 1) {
+      long middle = (tooFew + enough) / 2;
+      if (isEnough.test(middle)) {
+        enough = middle;
+      } else {
+        tooFew = middle;
+      }
+    }
+    boolean files = limits.medium() == NamespaceLimits.Medium.FILES;
+    long mebibytes =
+        roundedUp((double) (enough - 1))
+            * (files ? NamespaceLimits.BLOCK_BYTES : step)
+            / Usage.MEBIBYTE;
+    return Optional.of(
+        settingChange(
+            "set %s to %dM%s".formatted(files ? "filesize" : "data-size", mebibytes, in(breach))));
+  }
+
+  /** Larger storage and more memory need a rolling restart, which must fit without them. */
+  private boolean canRestart() {
+    if (assessment.change() == Assessment.Change.START
+        || assessment.change() == Assessment.Change.LIMITS) {
+      return true;
+    }
+    ClusterCapacity cluster = assessment.before();
+    return cluster.layout().nodes().stream()
+        .allMatch(node -> cluster.whileAway(List.of(node.pod())).breaches().isEmpty());
+  }
+
+  private String settingChange(String remedy) {
+    return assessment.change() == Assessment.Change.LIMITS ? remedy : inOwnChange(remedy);
+  }
+
+  /** A new factor or limit holds back the whole spec, so it would hold back its remedy too. */
+  private String inOwnChange(String remedy) {
+    return switch (assessment.change()) {
+      case REPLICAS, LIMITS -> "revert the edit and first " + remedy;
+      case ABSENCE, START, REMOVAL, RESTORE -> remedy;
+    };
+  }
+
+  private String in(Usage breach) {
+    return assessment.loads().size() > 1 ? " in namespace " + breach.namespace() : "";
+  }
+
+  private NamespaceLimits limits(Usage breach) {
+    return assessment
+        .after()
+        .node(breach.pod())
+        .map(node -> node.namespaces().get(breach.namespace()))
+        .orElseThrow()
+        .limits();
+  }
+
+  /** Returns the next larger number with two digits, so that a message rarely changes. */
+  private static long roundedUp(double value) {
+    long unit = 1;
+    while (value / unit >= 100) {
+      unit *= 10;
+    }
+    return ((long) (value / unit) + 1) * unit;
+  }
+}

@@ -1,0 +1,5 @@
+/**
+ * Answers "will it fit?" for every change, from the measured load and a layout of nodes. Start at
+ * {@link io.acko.domain.capacity.ClusterCapacity}.
+ */
+package io.acko.domain.capacity;

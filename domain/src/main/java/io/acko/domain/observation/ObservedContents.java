@@ -1,0 +1,26 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.failure.Reading;
+import java.util.SortedMap;
+
+/**
+ * What a namespace holds on one node, and what it has removed since the server started (8.1.2).
+ *
+ * @param inMemory whether the storage engine is {@code memory}
+ * @param indexBytes the primary, set and secondary indexes
+ * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last nsup cycle
+ * @param deletes the deleted records of which this node was the master
+ * @param evictions the evicted records, with replicas
+ * @param truncated whether the namespace or one of its sets was truncated
+ */
+public record ObservedContents(
+    boolean inMemory,
+    Reading<Long> indexBytes,
+    Reading<Long> recordsWithoutTtl,
+    long deletes,
+    long evictions,
+    boolean truncated,
+    SortedMap<String, SetUsage> sets) {
+  /** The records of a set on the node, and its quotas, of which 0 is none. */
+  public record SetUsage(long records, long dataBytes, long recordQuota, long byteQuota) {}
+}

@@ -1,0 +1,107 @@
+package io.acko.domain.policy.runtime;
+
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.CapacityFacts;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes the cutoff of an earlier eviction before pods are added. A new server would apply it to
+ * the records that it receives, also to those that were written after that eviction (8.1.2).
+ */
+public final class EvictionCutoffPolicy implements ReconcilePolicy {
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    if (context.resource().isHibernatedOrResuming()
+        || !ScaleUpCalculator.isDue(context.observed())) {
+      return new PolicyResult.InSync();
+    }
+    // A scale-up does not wait for nodes that do not respond.
+    Optional<Assessment> scaleUp =
+        CapacityFacts.of(context.safety()).known().flatMap(CapacityFacts::ofScaleUp);
+    if (scaleUp.isEmpty()) {
+      return new PolicyResult.InSync();
+    }
+    for (Usage breach : scaleUp.get().breaches()) {
+      if (breach.limit() == Limit.EVICTION_CUTOFF) {
+        return reset(context, scaleUp.get(), breach);
+      }
+    }
+    return new PolicyResult.InSync();
+  }
+
+  /**
+   * Without the cutoff, a server that crashes loads the evicted records that its disk still has.
+   */
+  private static PolicyResult reset(ReconcileContext context, Assessment scaleUp, Usage breach) {
+    String namespace = breach.namespace();
+    Assessment crash =
+        scaleUp.before().starting(context.safety().members(), node -> node.restarted(List.of()));
+    if (stopsWrites(crash.withoutCutoff(namespace), namespace) && !stopsWrites(crash, namespace)) {
+      String consent = DataLossOverride.of(context.resource()).hint(List.of(namespace));
+      return PolicyResult.waitFor(
+          Reason.CAPACITY_THRESHOLD,
+          "The scale-up is waiting: %s; wait until then, or add more pods at once, or, %s"
+              .formatted(scaleUp.describe(breach), consent),
+          RECHECK);
+    }
+    List<AerospikeEndpoint> servers =
+        context.observed().servers().stream()
+            .filter(server -> hasCutoff(context, server, namespace))
+            .toList();
+    if (servers.isEmpty()) {
+      return new PolicyResult.InSync();
+    }
+    WriteStep reset =
+        new WriteStep.SendInfoCommands(
+            context.names().self(), servers, List.of(new AdminCommand.EvictionReset(namespace)));
+    if (isEvicting(context, namespace)) {
+      return new PolicyResult.Apply(List.of(reset));
+    }
+    // Nothing else runs in this reconcile: only the next read shows that the cutoff is gone.
+    Optional<PersistedOperatorState> same = Optional.of(context.withRecordedCancelled());
+    return new PolicyResult.Apply(List.of(reset), same, same);
+  }
+
+  /** A namespace at its threshold may have a new cutoff at every read, until it has more nodes. */
+  private static boolean isEvicting(ReconcileContext context, String namespace) {
+    return CapacityFacts.of(context.safety())
+        .map(
+            facts ->
+                facts.cluster().forecast().reached().stream()
+                    .anyMatch(usage -> usage.evicts() && usage.namespace().equals(namespace)))
+        .is(true);
+  }
+
+  private static boolean stopsWrites(Assessment assessment, String namespace) {
+    return assessment.breaches(Limit.Outcome.STOPS_WRITES).containsKey(namespace);
+  }
+
+  private static boolean hasCutoff(
+      ReconcileContext context, AerospikeEndpoint server, String namespace) {
+    return context
+        .observed()
+        .node(server.pod())
+        .flatMap(AerospikeNodeInfo::namespaces)
+        .known()
+        .map(all -> all.get(namespace))
+        .filter(one -> one.storage().hasEvictionCutoff())
+        .isPresent();
+  }
+}

@@ -1,0 +1,86 @@
+package io.acko.domain.policy.safety;
+
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.CapacityFacts;
+import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds back a spec whose sizes or limits leave too little room for the records. This comes before
+ * the ConfigMaps and any dynamic change, because a pod that is recreated starts with them.
+ */
+public final class CapacityGuardPolicy implements ReconcilePolicy {
+  private static final String NOT_APPLIED = "The spec is not applied: ";
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    boolean isInEffect =
+        context.resource().status().lastValidSpec().equals(Optional.of(context.spec().document()));
+    if (isInEffect || context.resource().template() instanceof TemplateResolution.Unavailable) {
+      return new PolicyResult.InSync();
+    }
+    return switch (CapacityFacts.of(context.safety())) {
+      case Reading.Known<CapacityFacts>(CapacityFacts facts) -> byForecast(context, facts);
+      case Reading.Unknown<CapacityFacts>(String why) -> withoutUsage(context, why);
+    };
+  }
+
+  /** A user may want to stop writes, so the annotation allows that too. Being a cache does not. */
+  private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
+    DataLossOverride consent = DataLossOverride.of(context.resource());
+    for (Assessment rack : facts.ofLimits()) {
+      for (Usage breach : rack.breaches()) {
+        if (!consent.covered().contains(breach.namespace())) {
+          return PolicyResult.waitFor(
+              breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
+              NOT_APPLIED + rack.explain(breach) + "; " + consent.hint(List.of(breach.namespace())),
+              RECHECK);
+        }
+      }
+    }
+    return new PolicyResult.InSync();
+  }
+
+  /** A cluster that does not serve may need the spec, so only what cannot be undone waits. */
+  private static PolicyResult withoutUsage(ReconcileContext context, String why) {
+    ClusterResource resource = context.resource();
+    Optional<ClusterSpec> applied = resource.appliedSpec();
+    if (applied.isEmpty()) {
+      return new PolicyResult.InSync();
+    }
+    ClusterSpec inEffect =
+        resource.status().lastValidSpec().map(ClusterSpec::read).orElse(applied.get());
+    List<String> names =
+        new ArrayList<>(ClusterCapacity.evictingSooner(inEffect, context.spec(), context.names()));
+    // A revert may be what lets the servers start.
+    names.retainAll(ClusterCapacity.evictingSooner(applied.get(), context.spec(), context.names()));
+    if (context.observed().startedServers().isEmpty()) {
+      names.removeAll(NonPersistentNamespaces.namespaces(applied.get(), context.names()));
+    }
+    DataLossOverride consent = DataLossOverride.of(resource);
+    names.removeIf(consent::covers);
+    if (names.isEmpty()) {
+      return new PolicyResult.InSync();
+    }
+    return PolicyResult.waitFor(
+        Reason.SPEC_WOULD_LOSE_DATA,
+        NOT_APPLIED
+            + "namespace %s may evict records with the new size, threshold or replication factor, and %s. Revert that edit until the cluster runs or, %s"
+                .formatted(names.getFirst(), why, consent.hint(names)));
+  }
+}
