@@ -8,9 +8,7 @@ import io.acko.domain.observation.BreachedLimit;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
-import io.acko.domain.observation.ServiceState;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
-import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +37,19 @@ final class StopWritesCheck {
      * The server updates {@code stop_writes} every 10 s, so the flag may not yet show what the last
      * migrations added to memory. {@link CapacityChecks} covers the storage limits.
      */
-    boolean rejectsWrites(ServiceState service) {
-      return namespace.stopWrites().is(true)
-          || service.fault(Reason.OUT_OF_FREE_BLOCKS, pod, name).isPresent()
+    boolean isFull() {
+      return namespace.isFull()
           || storage().indexesPercent() >= 100
           || storage().memoryHeadroom(info.host().freeMemoryPercent()) < 0;
+    }
+
+    /**
+     * Open blocks may still take client writes, but migrations fill them and then stall (8.1.2).
+     */
+    String state() {
+      return isOutOfBlocks() && !namespace.stopWrites().is(true)
+          ? " has no free block for migrations"
+          : " is in stop-writes";
     }
 
     String remedy() {
@@ -65,10 +71,7 @@ final class StopWritesCheck {
     // The last nodes of a namespace or a rack that is being removed may fill up.
     List<Node> full =
         nodes.stream()
-            .filter(
-                node ->
-                    node.rejectsWrites(context.observed().aerospike().service())
-                        && NamespacePresence.isInSpec(context, node.name()))
+            .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
             .toList();
     if (!full.isEmpty()
         && !addsRoom(context, nodes)
@@ -80,7 +83,8 @@ final class StopWritesCheck {
                       + node.name()
                       + " on "
                       + node.pod()
-                      + " is in stop-writes; to add room first, "
+                      + node.state()
+                      + "; to add room first, "
                       + node.remedy()));
     }
     return failures;

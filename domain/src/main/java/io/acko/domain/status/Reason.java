@@ -608,7 +608,7 @@ public enum Reason implements ApiEnum {
   STOP_WRITES(
       "StopWrites",
       Category.WAITING,
-      "a namespace rejects writes, so only a change that adds room restarts pods",
+      "a namespace rejects writes or has no free block, so only a change that adds room restarts pods",
       "add room as the message says"),
   CLOCK_SKEW_TOO_LARGE(
       "ClockSkewTooLarge",

@@ -21,7 +21,7 @@ class StopWritesCheckTest {
   private static final DisruptionRequest RESTART =
       DisruptionRequest.restart(List.of(TARGET), RestartReason.MANUAL_RESTART);
   private static final String OUT_OF_BLOCKS =
-      "storage-engine.file[0]=/opt/aerospike/data/test.dat storage-engine.file[0].free_wblocks=8 client_write_error=1 storage-engine.filesize=268435456";
+      "storage-engine.file[0]=/opt/aerospike/data/test.dat storage-engine.file[0].free_wblocks=8 storage-engine.filesize=268435456";
   private static final String ON_PVC =
       """
       {storage: {volumes: [{name: data, source: {persistentVolume: {size: 4Gi}}, aerospike: {path: /opt/aerospike/data}}]},
@@ -90,10 +90,8 @@ class StopWritesCheckTest {
   }
 
   @Test
-  void lackOfFreeBlocksDelaysARestartOnlyOnceWritesFail() {
-    String noBlocks = "storage-engine.stripe[0].free_wblocks=1";
-    assertThat(blockers(running("{}", noBlocks))).isEmpty();
-    assertThat(blockers(running("{}", noBlocks + " client_write_error=1")))
+  void lackOfFreeBlocksDelaysARestartBeforeAnyWriteFails() {
+    assertThat(blockers(running("{}", "storage-engine.stripe[0].free_wblocks=1")))
         .containsExactly(SafetyCheck.NO_STOP_WRITES);
   }
 
