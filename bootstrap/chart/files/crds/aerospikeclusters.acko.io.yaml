@@ -6462,6 +6462,11 @@ spec:
                         \ receive."
                       format: "int64"
                       type: "integer"
+                    peakOccupiedBytes:
+                      description: "Most disk space that a node has occupied, in bytes.\
+                        \ It limits the deleted records that a cold start can load."
+                      format: "int64"
+                      type: "integer"
                     records:
                       description: "Records in the cluster, without replicas. Updated\
                         \ with other fields, or when it changes by 10% and at least\

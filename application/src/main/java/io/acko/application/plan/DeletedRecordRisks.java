@@ -1,7 +1,7 @@
 package io.acko.application.plan;
 
-import io.acko.domain.disruption.DataLossOverride;
-import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.storage.DeletedRecords;

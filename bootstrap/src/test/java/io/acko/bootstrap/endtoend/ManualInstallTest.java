@@ -8,7 +8,7 @@ import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.Wiring;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;

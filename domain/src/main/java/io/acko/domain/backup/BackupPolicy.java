@@ -2,7 +2,7 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
-import io.acko.domain.disruption.BackupChecks;
+import io.acko.domain.disruption.checks.BackupChecks;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;

@@ -4,7 +4,7 @@ import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Load;
-import io.acko.domain.disruption.BackupChecks;
+import io.acko.domain.disruption.checks.BackupChecks;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;

@@ -1,5 +1,15 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.tracking.RefillTracker;
+import io.acko.domain.disruption.tracking.SizeFlapping;
 import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
@@ -108,8 +118,7 @@ public sealed interface DisruptionCheckResult {
     DisruptionType type =
         switch (request.type()) {
           case DisruptionType.ScaleDown(String set, int replicas, var _) ->
-              new DisruptionType.ScaleDown(
-                  set, replicas, NamespaceHealthChecks.recordCounts(context));
+              new DisruptionType.ScaleDown(set, replicas, NamespaceFacts.recordCounts(context));
           case DisruptionType.Restart(var reason, var _) ->
               new DisruptionType.Restart(reason, PlannedRefills.plan(context));
           case DisruptionType.Repair _, DisruptionType.Hibernation _ -> request.type();

@@ -1,5 +1,9 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.facts.NamespacePresence;
+import io.acko.domain.disruption.facts.PodFacts;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;

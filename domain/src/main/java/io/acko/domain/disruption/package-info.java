@@ -1,6 +1,8 @@
 /**
  * The safety checks that decide whether a pod may be stopped. {@link
- * io.acko.domain.disruption.SafetyCheck} lists them.
+ * io.acko.domain.disruption.checks.SafetyCheck} lists them. This package adds the second reading,
+ * and uses {@code tracking}, {@code checks} and {@code facts}, each of which uses only the later
+ * ones.
  *
  * <p>A disruption needs fresh, positive responses from every Aerospike node; an unknown value
  * blocks it. Community Edition has no quiesce, its dead-partition counters stay 0 when every

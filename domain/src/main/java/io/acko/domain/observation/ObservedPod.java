@@ -159,6 +159,11 @@ public record ObservedPod(
         .isPresent();
   }
 
+  /** Returns whether the problem of the pod is that of one of its containers. */
+  public boolean hasFailedContainer() {
+    return containers.problem().filter(problem -> !problem.container().isEmpty()).isPresent();
+  }
+
   /** Returns whether the kubelet is still setting up the pod's volumes or network. */
   public boolean isCreating() {
     return nodeName().isPresent()

@@ -1,9 +1,9 @@
 package io.acko.domain.policy;
 
 import io.acko.domain.disruption.DisruptionCheckResult;
-import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.disruption.FailedSafetyCheck;
-import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;

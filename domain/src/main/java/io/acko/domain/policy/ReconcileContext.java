@@ -1,13 +1,13 @@
 package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
-import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.DisruptionProgress;
-import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.disruption.DisruptionStateTracker;
 import io.acko.domain.disruption.ReconcileDelays;
-import io.acko.domain.disruption.SafetyContext;
-import io.acko.domain.disruption.SafetyResult;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.tracking.DisruptionProgress;
+import io.acko.domain.disruption.tracking.DisruptionStateTracker;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;

@@ -4,9 +4,10 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.disruption.LostPodChecks;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.disruption.checks.LostPodChecks;
+import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
@@ -149,7 +150,7 @@ final class RequeueCalculator {
 
   private static Requeue lostPodDue(ReconcileDecision decision, ClusterStatus status, Instant now) {
     return new Requeue(
-        LostPodChecks.candidates(decision.observed(), status.operatorState()).stream()
+        LostPods.candidates(decision.observed(), status.operatorState()).stream()
             .flatMap(
                 one ->
                     LostPodChecks.dueAt(decision.observed(), status.operatorState(), one).stream())

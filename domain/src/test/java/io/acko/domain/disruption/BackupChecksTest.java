@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.BackupFixtures;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.checks.BackupChecks;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.WriteStep;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ServerContainerState;

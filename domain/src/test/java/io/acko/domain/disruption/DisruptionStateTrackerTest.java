@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.tracking.DisruptionStateTracker;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.EvictionChecks;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -25,6 +30,12 @@ class EvictionChecksTest {
     "3, nsup-period=5 storage-engine.evict-used-pct=15, true",
     "3, nsup-period=5 storage-engine.evict-used-pct=16, false",
     "5, nsup-period=5 storage-engine.evict-used-pct=16, false",
+    "3, nsup-period=5 storage-engine.evict-used-pct=12 non_expirable_objects=666, false",
+    "3, nsup-period=5 storage-engine.evict-used-pct=12 non_expirable_objects=999, true",
+    "3, data_used_pct=45, false",
+    "3, data_used_pct=47, true",
+    "3, indexes-memory-budget=4194304 indexes_memory_used_pct=73, true",
+    "3, sindex_used_bytes=?, true",
     "3, nsup-period=0 storage-engine.evict-used-pct=12, false",
     "3, nsup-period=5 storage-engine.evict-used-pct=90 data_used_bytes=?, true",
     "3, nsup-period=5 indexes-memory-budget=9000 indexes_memory_used_pct=40 evict-indexes-memory-pct=50, true",
@@ -72,6 +83,15 @@ class EvictionChecksTest {
     assertThat(checks(cluster).refusal().orElseThrow()).contains(DataLossOverride.ANNOTATION);
     assertThat(checks(cluster.copy().allowDataLoss("test")).evictableMembers(1)).isOne();
     assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
+  }
+
+  @Test
+  void clockSkewRefusesADrain() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod(POD).responses().set("statistics/cluster_clock_skew_ms", "25000");
+
+    assertThat(checks(cluster).evictableMembers(1)).isZero();
+    assertThat(checks(cluster).refusal().orElseThrow()).contains("clock skew");
   }
 
   @Test

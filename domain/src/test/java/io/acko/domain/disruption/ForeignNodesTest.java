@@ -3,6 +3,9 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.ForeignNodes;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;

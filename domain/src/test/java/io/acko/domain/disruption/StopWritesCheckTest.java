@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.MigrationStatus;
@@ -90,7 +98,6 @@ class StopWritesCheckTest {
   }
 
   @Test
-
   void lackOfFreeBlocksDelaysARestartBeforeAnyWriteFails() {
     assertThat(blockers(running("{}", "storage-engine.stripe[0].free_wblocks=1")))
         .contains(SafetyCheck.NO_STOP_WRITES);

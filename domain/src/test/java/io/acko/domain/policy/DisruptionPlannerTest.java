@@ -2,8 +2,8 @@ package io.acko.domain.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.disruption.FailedSafetyCheck;
-import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.SafetyCheck;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

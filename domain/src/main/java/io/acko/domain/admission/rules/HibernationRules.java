@@ -2,7 +2,7 @@ package io.acko.domain.admission.rules;
 
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;

@@ -1,6 +1,6 @@
 package io.acko.domain.policy.lifecycle;
 
-import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;

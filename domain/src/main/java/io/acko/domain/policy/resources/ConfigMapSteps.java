@@ -1,7 +1,7 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;

@@ -1,7 +1,8 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.LostPodChecks;
-import io.acko.domain.disruption.LostPodVolumes;
+import io.acko.domain.disruption.checks.LostPodChecks;
+import io.acko.domain.disruption.facts.LostPodVolumes;
+import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WritePrecondition;
@@ -24,7 +25,7 @@ import java.util.List;
 public final class LostPodPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    return LostPodChecks.candidates(context.observed(), context.operatorState()).stream()
+    return LostPods.candidates(context.observed(), context.operatorState()).stream()
         .filter(outage -> context.isSafe(LostPodChecks.request(outage)))
         .findFirst()
         .map(outage -> replace(context, outage))

@@ -1,6 +1,6 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.DisruptionRequest;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;

@@ -1,13 +1,13 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.CapacityFacts;
-import io.acko.domain.disruption.NamespacePresence;
-import io.acko.domain.disruption.NodeFailureTolerance;
-import io.acko.domain.disruption.OrderedPodCreation;
-import io.acko.domain.disruption.PlannedRefills;
-import io.acko.domain.disruption.PodFacts;
-import io.acko.domain.disruption.SafetyContext;
+import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.NamespacePresence;
+import io.acko.domain.disruption.facts.NodeFailureTolerance;
+import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.PodFacts;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ReschedulingEstimator;

@@ -1,7 +1,7 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.DisruptionPlanner;

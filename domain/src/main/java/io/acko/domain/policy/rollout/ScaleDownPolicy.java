@@ -1,7 +1,7 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.OrderedPodCreation;
-import io.acko.domain.disruption.SafetyCheck;
+import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;

@@ -1,7 +1,7 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.SafetyCheck;
-import io.acko.domain.disruption.SingleNodeScaleDown;
+import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;

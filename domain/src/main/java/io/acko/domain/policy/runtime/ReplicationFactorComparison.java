@@ -1,7 +1,7 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.disruption.OrphanNodes;
+import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;

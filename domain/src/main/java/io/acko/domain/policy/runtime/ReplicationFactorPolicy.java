@@ -2,10 +2,10 @@ package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.capacity.Assessment;
-import io.acko.domain.disruption.CapacityFacts;
-import io.acko.domain.disruption.DisruptionRequest;
-import io.acko.domain.disruption.OrphanNodes;
-import io.acko.domain.disruption.StalledMigrations;
+import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;

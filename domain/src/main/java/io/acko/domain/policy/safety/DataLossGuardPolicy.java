@@ -1,8 +1,8 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.DataLossOverride;
-import io.acko.domain.disruption.SingleNodeScaleDown;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.policy.PolicyResult;

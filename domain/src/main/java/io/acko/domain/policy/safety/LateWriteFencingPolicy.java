@@ -1,7 +1,7 @@
 package io.acko.domain.policy.safety;
 
-import io.acko.domain.disruption.DisruptionProgress;
-import io.acko.domain.disruption.OrderedPodCreation;
+import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.tracking.DisruptionProgress;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;

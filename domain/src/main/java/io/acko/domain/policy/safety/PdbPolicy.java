@@ -1,7 +1,7 @@
 package io.acko.domain.policy.safety;
 
-import io.acko.domain.disruption.EvictionChecks;
 import io.acko.domain.disruption.PdbEvictionState;
+import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;

@@ -1,6 +1,6 @@
 package io.acko.domain.policy.startup;
 
-import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;

@@ -2,13 +2,14 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.disruption.DisruptionGuard;
-import io.acko.domain.disruption.EvictionChecks;
-import io.acko.domain.disruption.FailedSafetyCheck;
-import io.acko.domain.disruption.LostPodChecks;
-import io.acko.domain.disruption.SafetyContext;
-import io.acko.domain.disruption.SafetyResult;
-import io.acko.domain.disruption.SingleNodeScaleDown;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.EvictionChecks;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.LostPodChecks;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.LostPods;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
@@ -54,7 +55,7 @@ final class ChangeProblems {
 
   /** Reported first, because every other disruption waits for the lost pod. */
   static Optional<Problem> lostPod(StatusInput input) {
-    for (NodeOutage outage : LostPodChecks.candidates(input.observed(), input.operatorState())) {
+    for (NodeOutage outage : LostPods.candidates(input.observed(), input.operatorState())) {
       if (DisruptionGuard.check(input.safety(), LostPodChecks.request(outage))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
         String pod = outage.pod().name();

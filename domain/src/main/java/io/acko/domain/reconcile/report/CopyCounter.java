@@ -1,6 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.DataLossDetector;
+import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;

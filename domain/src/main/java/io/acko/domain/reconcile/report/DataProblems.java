@@ -1,8 +1,8 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.DataLossDetector;
-import io.acko.domain.disruption.DataLossOverride;
-import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.RestartDowntime;
+import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;

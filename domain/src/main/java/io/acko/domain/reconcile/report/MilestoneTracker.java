@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.DisruptionProgress;
-import io.acko.domain.disruption.StalledMigrations;
+import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.disruption.tracking.DisruptionProgress;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.status.ConditionType;

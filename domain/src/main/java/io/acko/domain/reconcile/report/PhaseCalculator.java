@@ -3,7 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
-import io.acko.domain.disruption.ForeignNodes;
+import io.acko.domain.disruption.facts.ForeignNodes;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;

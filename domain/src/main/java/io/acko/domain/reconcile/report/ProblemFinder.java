@@ -1,6 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.ForeignNodes;
+import io.acko.domain.disruption.facts.ForeignNodes;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;

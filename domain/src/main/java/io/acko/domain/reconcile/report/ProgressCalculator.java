@@ -1,6 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.SafetyContext;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;

@@ -1,6 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.RestartDowntime;
+import io.acko.domain.disruption.facts.RestartDowntime;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;

@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.disruption.SafetyContext;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;

@@ -7,7 +7,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
-import io.acko.domain.disruption.BackupChecks;
+import io.acko.domain.disruption.checks.BackupChecks;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedObject;

@@ -6,7 +6,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DisruptionCheckResult;
-import io.acko.domain.disruption.DisruptionRequest;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.ObservedRefill;

@@ -4,7 +4,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;

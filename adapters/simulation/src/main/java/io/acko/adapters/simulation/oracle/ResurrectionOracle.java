@@ -14,7 +14,7 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorClock;
-import io.acko.domain.disruption.PlannedRefills;
+import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;

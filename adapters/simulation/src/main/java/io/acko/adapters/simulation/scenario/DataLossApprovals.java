@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.oracle.Exemption;
 import io.acko.adapters.simulation.oracle.OracleViolation;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;

@@ -2,7 +2,7 @@ package io.acko.adapters.ui.file;
 
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.scenario.script.file;
 import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.scenario.script.ScriptAction;
-import io.acko.domain.disruption.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;

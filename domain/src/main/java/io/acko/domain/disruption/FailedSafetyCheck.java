@@ -1,9 +1,0 @@
-package io.acko.domain.disruption;
-
-/**
- * A failed safety check.
- *
- * @param message the message for the status; it must not contain fast-changing values, because each
- *     change causes a status write
- */
-public record FailedSafetyCheck(SafetyCheck check, String message) {}

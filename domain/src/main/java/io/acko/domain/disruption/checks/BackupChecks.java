@@ -1,0 +1,81 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.BootstrapState;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.Reason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps planned disruptions and backups from overlapping: whichever is later waits (ADR 0084).
+ *
+ * <p>This only saves work. A backup that overlaps with a cluster change fails and is repeated.
+ */
+public final class BackupChecks {
+  private BackupChecks() {}
+
+  /** Returns why the cluster does not allow a new attempt of a backup, if it does not. */
+  public static Optional<String> reasonToDelayBackup(ClusterResource cluster) {
+    return BootstrapState.isUnfinished(cluster)
+        ? Optional.of("the cluster's spec.bootstrap has not ended")
+        : reasonToDelayJob(cluster);
+  }
+
+  /**
+   * Returns the disruption that a new attempt of a backup or restore must wait for. A waiting one
+   * goes first, or a series of backups could delay it for ever.
+   */
+  public static Optional<String> reasonToDelayJob(ClusterResource cluster) {
+    boolean waiting = cluster.status().problem(Reason.BACKUP_IN_PROGRESS).isPresent();
+    return waiting || cluster.status().operatorState().journal().current().isPresent()
+        ? Optional.of("the operator is about to restart or remove a pod")
+        : Optional.empty();
+  }
+
+  /** A cluster that rejects writes does not wait: only a change that adds room is safe then. */
+  static List<String> checkNoneRunning(SafetyContext context) {
+    if (context.nodes().stream()
+        .flatMap(node -> node.namespaces().known().stream())
+        .anyMatch(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))) {
+      return List.of();
+    }
+    return context.observed().kubernetes().backups().stream()
+        .filter(one -> !one.metadata().deleting())
+        .flatMap(
+            one ->
+                switch (one) {
+                  case BackupResource.Backup(_, var spec, var status) ->
+                      running(one, spec.job(), status, context.now());
+                  case BackupResource.Restore(_, var spec, var status) ->
+                      running(one, spec.job(), status, context.now());
+                  case BackupResource.Schedule _ -> Stream.empty();
+                })
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<String> running(
+      BackupResource resource, BackupJobSettings job, BackupStatus status, Instant now) {
+    Instant deadline =
+        status
+            .startTime()
+            .orElse(resource.metadata().created())
+            .plus(job.deadline())
+            .truncatedTo(ChronoUnit.SECONDS);
+    return status.phase() == BackupPhase.RUNNING && now.isBefore(deadline)
+        ? Stream.of(
+            "%s %s is running, until %s at the latest; delete it to continue now"
+                .formatted(
+                    resource.metadata().key().kind().kind(), resource.metadata().name(), deadline))
+        : Stream.empty();
+  }
+}

@@ -1,0 +1,91 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.PodSpecHash;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Pauses a rolling restart after its first pod until the user approves it.
+ *
+ * <p>The approval annotation holds a hash of the desired revision, so it is valid for one rollout
+ * only and needs no stored state. Reverting to the previously applied spec needs no approval.
+ */
+final class CanaryRollout {
+  /** The annotation that approves a rollout. Its value must be the {@linkplain #target target}. */
+  static final String APPROVAL_ANNOTATION = "acko.io/approve-canary";
+
+  private CanaryRollout() {}
+
+  /**
+   * Returns the hash of the desired revision of all racks. It does not depend on the operator
+   * version.
+   */
+  private static String target(RackTopology topology) {
+    StringBuilder revisions = new StringBuilder();
+    for (RackStatefulSet set : topology.statefulSets()) {
+      DesiredRevision desired = DesiredRevision.of(set.object());
+      revisions.append(set.id()).append(' ').append(desired.image()).append(' ');
+      revisions.append(desired.configHash()).append(' ').append(desired.podSpecHash()).append('\n');
+    }
+    return JsonDigest.of(revisions.toString());
+  }
+
+  static List<String> checkApproved(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    boolean isRollout =
+        context.targets().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
+    String target = target(context.topology());
+    boolean approved = target.equals(resource.annotations().get(APPROVAL_ANNOTATION));
+    return isRollout && !approved && resource.lifecycle().hasCanary()
+        ? first(context).map(pod -> approvalMessage(pod, resource.key(), target)).stream().toList()
+        : List.of();
+  }
+
+  private static String approvalMessage(String pod, ClusterKey cluster, String target) {
+    return pod
+        + " runs the new revision, and spec.lifecycle.canary pauses the rollout. To "
+        + "continue, run: kubectl annotate --overwrite -n "
+        + cluster.namespace()
+        + " asc "
+        + cluster.name()
+        + " "
+        + APPROVAL_ANNOTATION
+        + "="
+        + target;
+  }
+
+  /**
+   * Finds a ready, up-to-date pod in a rack whose desired revision differs from the applied one.
+   */
+  private static Optional<String> first(SafetyContext context) {
+    Optional<ClusterSpec> before = context.observed().resource().appliedSpec();
+    return context.topology().statefulSets().stream()
+        .filter(set -> before.filter(spec -> isTheSame(spec, set)).isEmpty())
+        .flatMap(set -> set.pods().reversed().stream())
+        .flatMap(name -> context.pod(name).stream())
+        .filter(pod -> pod.isServerReady() && context.revisions().isCurrent(pod.name()))
+        .map(ObservedPod::name)
+        .findFirst();
+  }
+
+  private static boolean isTheSame(ClusterSpec before, RackStatefulSet set) {
+    DesiredRevision desired = DesiredRevision.of(set.object());
+    Optional<Rack> rack = before.rack(set.id());
+    return rack.filter(
+            one ->
+                ServerConfig.of(before, one).hash().equals(desired.configHash())
+                    && PodSpecHash.digest(before, one).equals(desired.podSpecHash()))
+        .isPresent();
+  }
+}

@@ -1,0 +1,130 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.FullNodes;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.CapacitySetting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Checks by the forecast that a disruption makes no node evict records or stop writes. */
+public final class CapacityChecks {
+  /** Defragmentation frees the blocks of the partitions that a node has given back. */
+  private static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
+
+  private static final Duration LONGEST_NSUP_WAIT = Duration.ofMinutes(15);
+
+  private CapacityChecks() {}
+
+  /**
+   * Also fails, without asking for a person, while a breach may be left from the last migration.
+   */
+  static List<String> checkUsageKnown(SafetyContext context) {
+    // Another check reports that no node responds.
+    if (context.nodes().isEmpty()) {
+      return List.of();
+    }
+    Optional<String> unknown = CapacityFacts.of(context).unknownReason();
+    if (unknown.isPresent()) {
+      return List.of(unknown.get());
+    }
+    if (isRecounting(context)
+        && !(checkNoRecordsEvicted(context).isEmpty() && checkCapacity(context).isEmpty())) {
+      return List.of(
+          "the nodes are still freeing and counting what they held in the last migration");
+    }
+    return List.of();
+  }
+
+  /** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */
+  static List<String> checkNoStopWrites(SafetyContext context) {
+    List<String> failures = new ArrayList<>(NamespaceHealthChecks.checkStopWritesKnown(context));
+    List<FullNodes.Node> full = FullNodes.of(context);
+    if (full.stream().allMatch(node -> isLeaving(context, node.pod()))
+        || FullNodes.addsRoom(context)) {
+      return failures;
+    }
+    for (FullNodes.Node node : full) {
+      failures.add(
+          "namespace %s on %s%s; to add room first, %s"
+              .formatted(node.name(), node.pod(), node.state(), node.remedy()));
+    }
+    return failures;
+  }
+
+  static List<String> checkNoRecordsEvicted(SafetyContext context) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (Assessment assessment : assessments(context)) {
+      assessment
+          .breaches(Limit.Outcome.EVICTS)
+          .forEach((name, breach) -> risks.computeIfAbsent(name, _ -> assessment.explain(breach)));
+    }
+    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+  }
+
+  static List<String> checkCapacity(SafetyContext context) {
+    for (Assessment assessment : assessments(context)) {
+      Collection<Usage> breaches = assessment.breaches(Limit.Outcome.STOPS_WRITES).values();
+      if (!breaches.isEmpty() && !mayStopWrites(context, assessment)) {
+        return List.of(
+            breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
+                + "; "
+                + assessment.advice());
+      }
+    }
+    return List.of();
+  }
+
+  /** A restart that adds room may stop writes if a node is full already, or nothing else helps. */
+  private static boolean mayStopWrites(SafetyContext context, Assessment assessment) {
+    return context.effect().returns() == Effect.Returns.AS_SPECIFIED
+        && assessment.change() == Assessment.Change.ABSENCE
+        && FullNodes.addsRoom(context)
+        && (!FullNodes.of(context).isEmpty() || assessment.remedies().isEmpty());
+  }
+
+  private static boolean isRecounting(SafetyContext context) {
+    if (context.observed().status().milestones().restartStart().isEmpty()) {
+      return false;
+    }
+    long nsupSeconds =
+        context.nodes().stream()
+            .flatMap(node -> node.namespaces().known().stream())
+            .flatMap(all -> all.values().stream())
+            .mapToLong(
+                one -> one.storage().settings().getOrDefault(CapacitySetting.NSUP_PERIOD, 0L))
+            .max()
+            .orElse(0);
+    Duration time =
+        DEFRAGMENTATION.plusSeconds(Math.min(nsupSeconds, LONGEST_NSUP_WAIT.toSeconds()));
+    return context
+        .operatorState()
+        .disruption()
+        .lastStable()
+        .filter(stable -> context.now().isBefore(stable.since().plus(time)))
+        .isPresent();
+  }
+
+  private static List<Assessment> assessments(SafetyContext context) {
+    return CapacityFacts.of(context).map(CapacityFacts::ofEffect).known().orElse(List.of());
+  }
+
+  /** A separate check verifies that the other nodes have room for the data of a removed pod. */
+  private static boolean isLeaving(SafetyContext context, String pod) {
+    List<String> surplus =
+        context.topology().statefulSets().stream()
+            .flatMap(set -> set.pods().stream().skip(set.target()))
+            .toList();
+    return surplus.contains(pod) && surplus.containsAll(context.targets());
+  }
+}

@@ -1,0 +1,66 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.SafetyContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether a disruption is safe and due, from one observation and the stored history.
+ *
+ * <p>One observation is not enough to act on: {@code DisruptionCheckResult} requires two, some
+ * seconds apart.
+ */
+public final class DisruptionGuard {
+  private DisruptionGuard() {}
+
+  /** Judges what the request would do by the {@link Invariants} and the {@link Scheduling}. */
+  public static SafetyResult check(SafetyContext cluster, DisruptionRequest request) {
+    return check(cluster.with(Effect.of(request, cluster)));
+  }
+
+  /** Judges the effect of the context. */
+  public static SafetyResult check(SafetyContext context) {
+    Set<SafetyCheck> checks = Invariants.requiredFor(context.effect());
+    checks.addAll(Scheduling.requiredFor(context.effect()));
+    return run(checks, context);
+  }
+
+  /**
+   * Checks that the cluster is stable and that the Aerospike nodes have noticed every node loss.
+   */
+  public static SafetyResult checkStable(SafetyContext cluster) {
+    return run(Invariants.requiredFor(Effect.NONE), cluster);
+  }
+
+  /** Returns the cluster key if the cluster is stable. It stops at the first failed check. */
+  public static Optional<String> stableKey(SafetyContext cluster) {
+    return Invariants.requiredFor(Effect.NONE).stream()
+            .allMatch(check -> check.run(cluster).isEmpty())
+        ? Optional.of(key(cluster))
+        : Optional.empty();
+  }
+
+  /**
+   * Judges an eviction from a cluster that is known to be stable, without repeating those checks.
+   */
+  static SafetyResult checkEviction(SafetyContext context) {
+    Set<SafetyCheck> checks = Invariants.requiredFor(context.effect());
+    checks.removeAll(Invariants.requiredFor(Effect.NONE));
+    return run(checks, context);
+  }
+
+  private static SafetyResult run(Set<SafetyCheck> checks, SafetyContext context) {
+    List<FailedSafetyCheck> blockers =
+        checks.stream().flatMap(check -> check.run(context).stream()).toList();
+    return blockers.isEmpty()
+        ? new SafetyResult.Safe(key(context))
+        : new SafetyResult.Unsafe(blockers);
+  }
+
+  private static String key(SafetyContext context) {
+    return MembershipChecks.key(context).filter(_ -> context.effect().reliesOnCluster()).orElse("");
+  }
+}

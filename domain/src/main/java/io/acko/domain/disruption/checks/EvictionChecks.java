@@ -1,0 +1,157 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Judges the evictions of a node drain by the checks of the operator's own restarts (ADR 0027). */
+public record EvictionChecks(SafetyContext context) {
+  private static final String REFUSAL = "The PDB refuses node drains. ";
+  private static final String BY_CONSENT =
+      "Allow one eviction with the command below, or all of them by listing a cache in spec.lifecycle.cacheNamespaces. ";
+
+  /** The checks that no consent to a loss of data overrides. */
+  private static final Set<SafetyCheck> WITHOUT_CONSENT =
+      Set.of(SafetyCheck.NO_CLOCK_SKEW, SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
+
+  /** A single crash should not cost two writes of the PDB. */
+  private static final Duration BROKEN_AFTER = Duration.ofSeconds(30);
+
+  /** Returns how many members can be evicted together without data loss, from 0 to the limit. */
+  public int evictableMembers(int limit) {
+    int count = limit;
+    while (count > 0 && risk(count).isPresent()) {
+      count--;
+    }
+    return count;
+  }
+
+  /** Returns why no member of a stable cluster may be evicted, and what the user can do. */
+  public Optional<String> refusal() {
+    return DisruptionGuard.stableKey(context)
+        .filter(_ -> !context.spec().disruptionBudgetDisabled())
+        .flatMap(_ -> risk(1))
+        .map(
+            risk ->
+                REFUSAL
+                    + (WITHOUT_CONSENT.contains(risk.check()) ? "" : BY_CONSENT)
+                    + "Cause: "
+                    + risk.message());
+  }
+
+  /** A PDB cannot choose the pod, so each member is judged together with its successors. */
+  private Optional<FailedSafetyCheck> risk(int count) {
+    List<String> members = context.members();
+    // The drain of a single node could never finish otherwise.
+    if (members.size() <= 1) {
+      return Optional.empty();
+    }
+    // Nodes that are still forming their first cluster report too few replicas.
+    if (context.neverFormed()) {
+      return comingSingleReplicas();
+    }
+    for (int first = 0; first < members.size(); first++) {
+      List<String> pods =
+          IntStream.range(first, first + count)
+              .mapToObj(i -> members.get(i % members.size()))
+              .distinct()
+              .toList();
+      if (DisruptionGuard.checkEviction(context.evicting(pods))
+          instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> failed)) {
+        return Optional.of(failed.getFirst());
+      }
+    }
+    return comingSingleReplicas();
+  }
+
+  /** The PDB must close before the nodes have the factor of the spec, not a reconcile later. */
+  private Optional<FailedSafetyCheck> comingSingleReplicas() {
+    SortedMap<String, String> risks = new TreeMap<>();
+    ReplicationFactors.of(context.spec())
+        .byNamespace()
+        .forEach(
+            (name, factor) -> {
+              if (factor == 1) {
+                risks.put(name, "namespace " + name + " has replication factor 1 in the spec");
+              }
+            });
+    return risks.isEmpty()
+        ? Optional.empty()
+        : context.dataLossOverride().failures(risks).stream()
+            .findFirst()
+            .map(message -> new FailedSafetyCheck(SafetyCheck.REPLICA_AVAILABLE, message));
+  }
+
+  /**
+   * Returns whether some pods are broken, and all others are Ready, stable without them and hold
+   * every record.
+   */
+  public boolean allowsEvictingBrokenPods() {
+    List<String> broken =
+        context.members().stream()
+            .filter(name -> context.pod(name).filter(this::isBroken).isPresent())
+            .toList();
+    if (broken.isEmpty() || mayStopAnotherPod()) {
+      return false;
+    }
+    SafetyContext others =
+        context.with(new Effect(broken, Effect.Stops.UNREADY_POD, Effect.Returns.WITH_VOLUMES));
+    boolean haveLeft =
+        others.nodes().stream()
+            .allMatch(node -> node.membership().size().is(others.members().size()));
+    return haveLeft
+        && !others.members().isEmpty()
+        && DisruptionGuard.stableKey(others).isPresent()
+        && others.members().stream()
+            .allMatch(name -> others.pod(name).filter(ObservedPod::ready).isPresent())
+        && holdEveryRecord(others);
+  }
+
+  private boolean isBroken(ObservedPod pod) {
+    return !pod.terminating()
+        && !pod.server().isServing()
+        && pod.server() != ServerContainerState.ABSENT
+        && (pod.problem().isPresent() || pod.server() != ServerContainerState.RUNNING)
+        && pod.readiness()
+            .notReadySince()
+            .filter(since -> since.plus(BROKEN_AFTER).isBefore(context.now()))
+            .isPresent();
+  }
+
+  /** The pods of a disruption that has started count as lost, and can be the broken ones. */
+  private boolean mayStopAnotherPod() {
+    return context.operatorState().hibernation().isPresent()
+        || context.operatorState().journal().entries().stream()
+            .anyMatch(entry -> entry.stage() != Disruption.Stage.STARTED);
+  }
+
+  private static boolean holdEveryRecord(SafetyContext others) {
+    DisruptionState state = others.operatorState().disruption();
+    Set<String> gone = new TreeSet<>(state.lostNodes().keySet());
+    gone.addAll(others.targets());
+    Map<String, Integer> replicas =
+        state
+            .lastStable()
+            .<Map<String, Integer>>map(stable -> stable.storage().replicas())
+            .orElse(Map.of());
+    return ReplicationFactors.of(others.spec()).namespaces().stream()
+        .filter(name -> !others.dataLossOverride().covers(name))
+        .allMatch(
+            name ->
+                gone.size() < replicas.getOrDefault(name, 0)
+                    && !IncompleteReplicas.forbidRefill(others, name));
+  }
+}

@@ -1,0 +1,171 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.RefillRequest;
+import io.acko.domain.disruption.facts.RestartDataLoss;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Protects writes that have only one replica.
+ *
+ * <p>A master acknowledges a write that a replica without free blocks has rejected, and does not
+ * repeat it (server 8.1.2). That replica stays incomplete until its node restarts and migrations
+ * fill it. The record counts show missing records but not missing updates, so the status lists the
+ * pods that were out of blocks. Emptying such a pod loses nothing; emptying another one may.
+ */
+public final class IncompleteReplicas {
+  private static final int STANDARD_DEVIATIONS = 3;
+
+  private IncompleteReplicas() {}
+
+  /** Lists the pods that are out of blocks, and drops those that were replaced. */
+  public static DisruptionState track(DisruptionState state, SafetyContext context) {
+    SortedMap<String, List<Uid>> listed = new TreeMap<>();
+    Stream.concat(state.outOfBlocks().keySet().stream(), NamespaceFacts.names(context).stream())
+        .forEach(
+            name -> {
+              List<Uid> pods = wereOutOfBlocks(state, context, name).map(ObservedPod::uid).toList();
+              if (!pods.isEmpty()) {
+                listed.put(name, pods);
+              }
+            });
+    return state.withOutOfBlocks(listed);
+  }
+
+  /** Blocks a disruption after which the targets lack the only replica of some writes. */
+  static List<String> check(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : NamespaceFacts.names(context)) {
+      Optional<String> evidence = evidence(context, name);
+      Optional<String> remedy = evidence.flatMap(_ -> remedy(context, name));
+      if (remedy.isPresent()) {
+        String targets = String.join(", ", context.targets());
+        String hint = context.dataLossOverride().hint(List.of(name));
+        failures.add(
+            "namespace %s %s, so some writes may be only on %s, which would not keep them; %s or, %s"
+                .formatted(name, evidence.orElseThrow(), targets, remedy.get(), hint));
+      }
+    }
+    return failures;
+  }
+
+  /** Returns whether emptying the targets may lose writes of a namespace without consent. */
+  static boolean forbidRefill(SafetyContext context, String name) {
+    return evidence(context, name).isPresent();
+  }
+
+  /** Returns what the user can do; empty if the disruption need not wait. */
+  private static Optional<String> remedy(SafetyContext context, String name) {
+    // No restart with kept data can complete these replicas, so only missing records count.
+    if (!context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name)) {
+      return Optional.of("write the records of that time again")
+          .filter(_ -> missingRecords(context, name) > 0);
+    }
+    // The restart that adds room to a full namespace does not wait. It skips the refill instead.
+    boolean full =
+        context.members().stream().anyMatch(has(context, name, ObservedNamespace::isFull));
+    // Deleted records that a crashed node has loaded are only on that node, so they also make the
+    // counts differ.
+    boolean countsOnly =
+        wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
+    return Optional.of(
+            (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
+                + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,")
+        .filter(
+            _ ->
+                !full
+                    && RefillRequest.namespaces(context).contains(name)
+                    && PlannedRefills.keepsAllReplicas(context, name));
+  }
+
+  /** Returns why a node other than the targets may lack writes; it follows the namespace's name. */
+  private static Optional<String> evidence(SafetyContext context, String name) {
+    return missingWrites(context, name).filter(_ -> !context.dataLossOverride().covers(name));
+  }
+
+  private static Optional<String> missingWrites(SafetyContext context, String name) {
+    List<String> listed =
+        wereOutOfBlocks(context.operatorState().disruption(), context, name)
+            .map(ObservedPod::name)
+            .toList();
+    if (listed.isEmpty()) {
+      // A node can run out of blocks and recover while the operator is stopped.
+      long records = NamespaceFacts.recordCounts(context).getOrDefault(name, 0L);
+      long unexplained = missingRecords(context, name) - expirationNoise(context, name, records);
+      return RecordCountCheck.isSignificant(unexplained, records)
+          ? Optional.of("has fewer replicas than its replication factor requires")
+          : Optional.empty();
+    }
+    // Nodes fill up together, and defragmentation frees a block between two queries.
+    List<String> others =
+        context.members().stream()
+            .filter(pod -> !context.targets().contains(pod))
+            .filter(
+                has(context, name, one -> one.storage().hasAtMostWritableBlocks(1))
+                    .or(listed::contains))
+            .toList();
+    return Optional.of("ran out of free blocks on " + String.join(", ", others))
+        .filter(_ -> !others.isEmpty());
+  }
+
+  /**
+   * Each node expires its masters and its replicas at its own time. Which of them expire is random,
+   * so the counts differ by about the square root of their number.
+   */
+  private static long expirationNoise(SafetyContext context, String name, long records) {
+    boolean expires =
+        context.members().stream().anyMatch(has(context, name, ObservedNamespace::hasExpirations));
+    return expires ? Math.round(STANDARD_DEVIATIONS * Math.sqrt(records)) : 0;
+  }
+
+  private static Stream<ObservedPod> wereOutOfBlocks(
+      DisruptionState state, SafetyContext context, String name) {
+    List<Uid> listed = state.outOfBlocks().getOrDefault(name, List.of());
+    Predicate<String> isOutOfBlocks =
+        has(
+            context,
+            name,
+            one -> one.storage().hasAtMostWritableBlocks(0) && !one.replicationFactor().is(1));
+    return context.observed().pods().stream()
+        .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
+  }
+
+  /** Returns how many replicas are missing; 0 during migrations, when the counts are inexact. */
+  private static long missingRecords(SafetyContext context, String name) {
+    boolean counted =
+        context.nodes().size() == context.members().size()
+            && MembershipChecks.migrations(context).isEmpty();
+    return NamespaceFacts.values(
+            context,
+            name,
+            one ->
+                one.masterObjects()
+                    .flatMap(masters -> one.replicationFactor().map(factor -> masters * factor))
+                    .flatMap(expected -> one.objects().map(stored -> expected - stored)))
+        .filter(_ -> counted)
+        .reduce(0L, Long::sum);
+  }
+
+  private static Predicate<String> has(
+      SafetyContext context, String name, Predicate<ObservedNamespace> test) {
+    return pod ->
+        context
+            .node(pod)
+            .flatMap(node -> node.namespaces())
+            .known()
+            .map(all -> all.get(name))
+            .filter(test)
+            .isPresent();
+  }
+}

@@ -1,0 +1,90 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.status.DisruptionState;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Stops a restart loop, whatever its cause: a pod that was restarted and is outdated although it
+ * has the current pod template is not restarted for that template again (ADR 0067).
+ */
+public final class IneffectiveRestarts {
+
+  /** A pod that copied another version of the ConfigMap may have lost a race (ADR 0046). */
+  private static final int MAX_FOR_COPIED_FILE = 3;
+
+  private IneffectiveRestarts() {}
+
+  /** Records outdated replacements, until the pod is up to date or the template changes. */
+  public static DisruptionState track(DisruptionState state, SafetyContext context) {
+    TreeMap<String, String> all = new TreeMap<>(state.ineffectiveRestarts());
+    all.values().removeIf(name -> isResolved(context, name));
+    state.journal().active().stream()
+        .flatMap(current -> current.pods().entrySet().stream())
+        .flatMap(
+            old ->
+                context.pod(old.getKey()).filter(pod -> !pod.uid().equals(old.getValue())).stream())
+        .filter(pod -> isOutdatedOnCurrentTemplate(context, pod))
+        .filter(pod -> Collections.frequency(all.values(), pod.name()) < MAX_FOR_COPIED_FILE)
+        .forEach(pod -> all.put(pod.uid().text(), pod.name()));
+    return state.withIneffectiveRestarts(all);
+  }
+
+  /** Blocks a further restart, unless there is another reason for it. */
+  static List<String> check(SafetyContext context) {
+    return context
+        .targetPods()
+        .filter(pod -> hasReachedLimit(context, pod) && isOutdatedOnCurrentTemplate(context, pod))
+        .filter(pod -> !PodChecks.needsRestartAnyway(context, pod))
+        .map(
+            pod ->
+                pod.name()
+                    + " was restarted for revision "
+                    + pod.revision().name().orElse("")
+                    + " and is still outdated. Stop mutating admission from changing its acko.io"
+                    + " annotations or its ConfigMap volume, then delete the pod")
+        .toList();
+  }
+
+  private static boolean hasReachedLimit(SafetyContext context, ObservedPod pod) {
+    boolean copiedOtherFile = !pod.runningHash().equals(pod.revision().configHash());
+    return Collections.frequency(
+            context.operatorState().disruption().ineffectiveRestarts().values(), pod.name())
+        >= (copiedOtherFile ? MAX_FOR_COPIED_FILE : 1);
+  }
+
+  /** A dynamic change makes a pod differ from its template, and a restart does undo that. */
+  private static boolean isOutdatedOnCurrentTemplate(SafetyContext context, ObservedPod pod) {
+    return !context.revisions().isCurrent(pod.name())
+        && pod.containers().dynamicConfigRunId().isEmpty()
+        && revision(context, pod.name()).filter(one -> one.isTemplateOf(pod)).isPresent();
+  }
+
+  /** The file that a pod has copied is known only once its server has started. */
+  private static boolean isResolved(SafetyContext context, String name) {
+    return context.topology().forPod(name).isEmpty()
+        || context
+            .pod(name)
+            .filter(
+                pod ->
+                    (context.revisions().isCurrent(name) && pod.isServerStarted())
+                        || revision(context, name)
+                            .filter(one -> !one.isTemplateOf(pod))
+                            .isPresent())
+            .isPresent();
+  }
+
+  private static Optional<DesiredRevision> revision(SafetyContext context, String pod) {
+    return context
+        .topology()
+        .forPod(pod)
+        .filter(RackStatefulSet::isObserved)
+        .map(set -> DesiredRevision.of(set.object()));
+  }
+}

@@ -1,0 +1,200 @@
+package io.acko.domain.disruption.checks;
+
+import static io.acko.domain.disruption.checks.SafetyCheck.DATA_PERSISTED;
+import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_CAPACITY;
+import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_NODES;
+import static io.acko.domain.disruption.checks.SafetyCheck.GENERATION_OBSERVED;
+import static io.acko.domain.disruption.checks.SafetyCheck.INTEGRITY;
+import static io.acko.domain.disruption.checks.SafetyCheck.ISOLATED_NODE_EMPTY;
+import static io.acko.domain.disruption.checks.SafetyCheck.KEY_CHANGED;
+import static io.acko.domain.disruption.checks.SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR;
+import static io.acko.domain.disruption.checks.SafetyCheck.LOSS_HISTORY_KNOWN;
+import static io.acko.domain.disruption.checks.SafetyCheck.LOST_SERVER_GONE;
+import static io.acko.domain.disruption.checks.SafetyCheck.MEMBERSHIP;
+import static io.acko.domain.disruption.checks.SafetyCheck.METADATA_PERSISTED;
+import static io.acko.domain.disruption.checks.SafetyCheck.MIN_TWO_NODES;
+import static io.acko.domain.disruption.checks.SafetyCheck.NAMESPACES_AGREE;
+import static io.acko.domain.disruption.checks.SafetyCheck.NODES_REACHABLE;
+import static io.acko.domain.disruption.checks.SafetyCheck.NODE_IDS_UNIQUE;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_CLOCK_SKEW;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_EPHEMERAL_DATA;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_MIGRATIONS;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_OTHER_DISRUPTION;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_RECORDS_EVICTED;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_STOP_WRITES;
+import static io.acko.domain.disruption.checks.SafetyCheck.OTHER_PODS_READY;
+import static io.acko.domain.disruption.checks.SafetyCheck.REBALANCED;
+import static io.acko.domain.disruption.checks.SafetyCheck.RECORDS_COUNTED;
+import static io.acko.domain.disruption.checks.SafetyCheck.REMOVED_PODS_GONE;
+import static io.acko.domain.disruption.checks.SafetyCheck.REPLICAS_COMPLETE;
+import static io.acko.domain.disruption.checks.SafetyCheck.REPLICATION_FACTOR_UNCHANGED;
+import static io.acko.domain.disruption.checks.SafetyCheck.REPLICA_AVAILABLE;
+import static io.acko.domain.disruption.checks.SafetyCheck.RESTART_EFFECTIVE;
+import static io.acko.domain.disruption.checks.SafetyCheck.RESUMABLE;
+import static io.acko.domain.disruption.checks.SafetyCheck.SAME_CLUSTER_KEY;
+import static io.acko.domain.disruption.checks.SafetyCheck.SIZE;
+import static io.acko.domain.disruption.checks.SafetyCheck.STABLE;
+import static io.acko.domain.disruption.checks.SafetyCheck.STATEFULSETS_OBSERVED;
+import static io.acko.domain.disruption.checks.SafetyCheck.STATE_KNOWN;
+import static io.acko.domain.disruption.checks.SafetyCheck.TARGET_OUTDATED;
+import static io.acko.domain.disruption.checks.SafetyCheck.TARGET_READY;
+import static io.acko.domain.disruption.checks.SafetyCheck.TARGET_UNHEALTHY;
+import static io.acko.domain.disruption.checks.SafetyCheck.UNREADY_POD_IGNORABLE;
+import static io.acko.domain.disruption.checks.SafetyCheck.UPDATED_PODS_READY;
+import static io.acko.domain.disruption.checks.SafetyCheck.USAGE_KNOWN;
+import static io.acko.domain.disruption.checks.SafetyCheck.VOLUMES_EXCLUSIVE;
+import static io.acko.domain.disruption.checks.SafetyCheck.WAS_REPLICATED;
+
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.Effect.Returns;
+import io.acko.domain.disruption.facts.Effect.Stops;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Judges an {@link Effect} by the six safety invariants, one method each. Every {@link SafetyCheck}
+ * is a comparison that supports one invariant. See "Why it is safe" in the design documents.
+ */
+final class Invariants {
+  private final Effect effect;
+  private final Set<SafetyCheck> required = EnumSet.noneOf(SafetyCheck.class);
+
+  private Invariants(Effect effect) {
+    this.effect = effect;
+  }
+
+  /** Returns the checks that must pass. Those of {@link Effect#NONE} define a stable cluster. */
+  static Set<SafetyCheck> requiredFor(Effect effect) {
+    Invariants all = new Invariants(effect);
+    all.evidence();
+    all.oneAtATime();
+    all.currentCopySurvives();
+    all.noStaleCopyWins();
+    all.oneCluster();
+    all.serviceRemains();
+    return all.required;
+  }
+
+  /** The facts are known, from every node. {@code DisruptionCheckResult} adds a second reading. */
+  private void evidence() {
+    if (isByOperator()) {
+      require(GENERATION_OBSERVED, STATEFULSETS_OBSERVED);
+    }
+    if (effect.reliesOnCluster()) {
+      require(NODES_REACHABLE, KEY_CHANGED);
+    }
+    if (needsRoom()) {
+      require(USAGE_KNOWN);
+    }
+    if (effect.stops() != Stops.NOTHING) {
+      require(MIN_TWO_NODES);
+    }
+    if (effect.stops() == Stops.UNREADY_POD && isByOperator()) {
+      require(STATE_KNOWN);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED && effect.stops() != Stops.LOST_POD) {
+      require(effect.stops() == Stops.MEMBER ? TARGET_READY : TARGET_UNHEALTHY);
+    }
+  }
+
+  /** The cluster has recovered from every earlier disruption, unless this one repairs it. */
+  private void oneAtATime() {
+    if (!effect.reliesOnCluster()) {
+      return;
+    }
+    require(REMOVED_PODS_GONE);
+    if (!effect.endsStall()) {
+      require(OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS, STABLE);
+    }
+    if (isByOperator() && !effect.replacesBrokenPod()) {
+      require(NO_OTHER_DISRUPTION);
+    }
+  }
+
+  /** Every acknowledged write keeps a copy, unless the user has consented to its loss. */
+  private void currentCopySurvives() {
+    if (effect.takesCopyAway()) {
+      require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, NO_RECORDS_EVICTED);
+    }
+    if (shrinksCluster()) {
+      require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);
+    }
+    if (effect.replacesBrokenPod() && effect.reliesOnCluster()) {
+      require(LOSS_HISTORY_KNOWN, LOSSES_BELOW_REPLICATION_FACTOR, ISOLATED_NODE_EMPTY);
+    } else if (effect.replacesBrokenPod()) {
+      require(NO_EPHEMERAL_DATA);
+    }
+    if (effect.stops() == Stops.LOST_POD) {
+      require(WAS_REPLICATED);
+    }
+    if (effect.returns() == Returns.ON_RESUME && effect.reliesOnCluster()) {
+      require(DATA_PERSISTED, METADATA_PERSISTED, NO_RECORDS_EVICTED);
+    }
+  }
+
+  /** Old data does not override newer data, and a volume has one writer. */
+  private void noStaleCopyWins() {
+    if (effect.takesCopyAway()) {
+      require(NO_CLOCK_SKEW);
+    }
+    if (effect.stops() == Stops.LOST_POD) {
+      require(LOST_SERVER_GONE, VOLUMES_EXCLUSIVE);
+    }
+  }
+
+  /** The nodes form one cluster, and the pods that return can join it. */
+  private void oneCluster() {
+    if (effect.reliesOnCluster()) {
+      require(NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY, NAMESPACES_AGREE);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED) {
+      require(REPLICATION_FACTOR_UNCHANGED);
+    } else if (effect.returns() == Returns.ON_RESUME) {
+      require(RESUMABLE);
+    }
+  }
+
+  /** The remaining nodes have room and keep serving, and no pod is stopped in vain. */
+  private void serviceRemains() {
+    if (effect.takesCopyAway() && isByOperator()) {
+      require(NO_STOP_WRITES);
+      if (!effect.repairs()) {
+        require(UPDATED_PODS_READY);
+      }
+    }
+    if (shrinksCluster()) {
+      require(ENOUGH_NODES);
+    }
+    if (needsRoom()) {
+      require(ENOUGH_CAPACITY);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED) {
+      require(RESTART_EFFECTIVE);
+    }
+    if (effect.replacesBrokenPod() && effect.stops() != Stops.LOST_POD) {
+      require(TARGET_OUTDATED);
+    }
+  }
+
+  /**
+   * An eviction applies no spec. {@code PdbEvictionState} keeps it apart from the operator's own
+   * disruptions.
+   */
+  private boolean isByOperator() {
+    return effect.returns() != Returns.WITH_VOLUMES;
+  }
+
+  private boolean needsRoom() {
+    return effect.takesCopyAway()
+        || (effect.returns() == Returns.ON_RESUME && effect.reliesOnCluster());
+  }
+
+  private boolean shrinksCluster() {
+    return effect.takesCopyAway() && effect.returns() == Returns.NEVER;
+  }
+
+  private void require(SafetyCheck... checks) {
+    required.addAll(List.of(checks));
+  }
+}

@@ -1,0 +1,146 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.LostPodVolumes;
+import io.acko.domain.disruption.facts.LostPods;
+import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.RestartDataLoss;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.RestartReason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The checks that {@code spec.lifecycle.replaceLostPodsAfter} adds to those of every repair. */
+public final class LostPodChecks {
+  private LostPodChecks() {}
+
+  /** Returns the request to replace the pod. */
+  public static DisruptionRequest request(NodeOutage outage) {
+    return DisruptionRequest.repair(outage.pod().name(), RestartReason.NODE_LOST);
+  }
+
+  /**
+   * Returns when the pod may be replaced; empty if the start of the outage is unknown. The latest
+   * known time counts, so that neither a wrong clock on an unreachable node nor an earlier failure
+   * of its server shortens the wait. The time at which a Node was deleted is not known.
+   */
+  public static Optional<Instant> dueAt(
+      ObservedCluster observed, PersistedOperatorState state, NodeOutage outage) {
+    ObservedPod pod = outage.pod();
+    Optional<Instant> left =
+        Optional.ofNullable(state.disruption().lostNodes().get(pod.name())).map(LostNode::since);
+    Optional<Instant> created = pod.creationTime().filter(_ -> !pod.awaitsNode() || left.isEmpty());
+    return Stream.of(outage.node().since(), left, created)
+        .flatMap(Optional::stream)
+        .max(Instant::compareTo)
+        .flatMap(
+            since ->
+                observed.resource().spec().lifecycle().replaceLostPodsAfter().map(since::plus));
+  }
+
+  static List<String> checkVolumesExclusive(SafetyContext context) {
+    return LostPods.outage(context)
+        .map(outage -> LostPodVolumes.obstacles(context.observed(), outage))
+        .orElse(List.of());
+  }
+
+  static List<String> checkLostLongEnough(SafetyContext context) {
+    Optional<Instant> due =
+        LostPods.outage(context)
+            .flatMap(outage -> dueAt(context.observed(), context.operatorState(), outage));
+    if (due.isEmpty()) {
+      return List.of("it is unknown since when the Kubernetes node has been lost");
+    }
+    return context.now().isBefore(due.get())
+        ? List.of(
+            "spec.lifecycle.replaceLostPodsAfter ends at "
+                + due.get().truncatedTo(ChronoUnit.SECONDS))
+        : List.of();
+  }
+
+  /**
+   * A kubelet can be cut off while its server runs. That server may hold writes that no other node
+   * has, and it would keep the replacement, which has the same node ID, out of the cluster.
+   */
+  static List<String> checkServerGone(SafetyContext context) {
+    String pod = context.targets().getFirst();
+    if (context.node(pod).known().isPresent()) {
+      return List.of("the server of " + pod + " still responds");
+    }
+    int size = context.members().size();
+    return context.nodes().stream().anyMatch(node -> node.membership().size().is(size + 1))
+        ? List.of("the other Aerospike nodes still count " + pod + " as a member")
+        : List.of();
+  }
+
+  /**
+   * The configured replication factor overstates the replicas if the node was lost while they were
+   * still being created, as after a scale-up from one node. A cluster also counts as stable without
+   * the pods that {@code maxIgnorablePods} excludes, whatever records their PVCs hold.
+   */
+  static List<String> checkWasReplicated(SafetyContext context) {
+    String pod = context.targets().getFirst();
+    Set<String> lost = new TreeSet<>(context.operatorState().disruption().lostNodes().keySet());
+    lost.addAll(context.targets());
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : NamespaceFacts.names(context)) {
+      Optional<Integer> replicas =
+          context
+              .operatorState()
+              .disruption()
+              .lastStable()
+              .map(stable -> stable.storage().replicas().get(name));
+      if (replicas.filter(count -> lost.size() < count).isEmpty()
+          && RestartDataLoss.cause(context, name).isPresent()) {
+        risks.put(
+            name,
+            "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
+                .formatted(
+                    name,
+                    replicas.map(String::valueOf).orElse("an unknown number of"),
+                    String.join(", ", lost)));
+      } else if (context.facts(pod).isNew() && LostPods.replacesPvcs(context, pod)) {
+        risks.put(
+            name,
+            "namespace %s may have records only on the PVCs of %s, which was not a member when the cluster was last stable"
+                .formatted(name, pod));
+      } else if (IncompleteReplicas.forbidRefill(context, name)
+          && RestartDataLoss.cause(context, name).isPresent()) {
+        risks.put(
+            name,
+            "namespace " + name + " may lack writes that a node without free blocks rejected");
+      }
+    }
+    return context.dataLossOverride().failures(risks);
+  }
+
+  /**
+   * Returns whether the target is a lost pod whose replacement starts with the running replication
+   * factors. A new factor waits for the lost pod, so the replacement must not wait for that factor.
+   */
+  static boolean startsWithRunningFactors(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    return LostPods.outage(context)
+        .flatMap(lost -> observed.object(observed.resource().names().configMap(lost.pod().rack())))
+        .map(file -> ReplicationFactors.inFile(file.body().map("data")))
+        .filter(file -> !file.namespaces().isEmpty())
+        .filter(
+            file ->
+                context.nodes().stream()
+                    .allMatch(node -> ReplicationFactors.of(node).map(file::differFrom).is(false)))
+        .isPresent();
+  }
+}

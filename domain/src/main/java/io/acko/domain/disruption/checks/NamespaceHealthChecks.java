@@ -1,0 +1,343 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.NamespacePresence;
+import io.acko.domain.disruption.facts.RestartDataLoss;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.Pvc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Checks the state that each Aerospike node reports for each namespace. */
+final class NamespaceHealthChecks {
+  private NamespaceHealthChecks() {}
+
+  static List<String> checkConsistent(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    if (NamespacePresence.differPermanently(context)) {
+      failures.add("the Aerospike nodes have different namespaces");
+    }
+    NamespaceFacts.names(context).forEach(name -> failures.addAll(spread(context, name)));
+    failures.addAll(
+        each(
+            context,
+            one -> one.partitions().unavailable(),
+            count -> count == 0,
+            "has unavailable partitions"));
+    failures.addAll(
+        each(context, one -> one.partitions().dead(), count -> count == 0, "has dead partitions"));
+    failures.addAll(factors(context, ObservedNamespace::replicationFactor));
+    failures.addAll(factors(context, ObservedNamespace::configuredReplicationFactor));
+    return failures;
+  }
+
+  /** Checks that ns_cluster_size equals the number of members that have the namespace. */
+  private static List<String> spread(SafetyContext context, String name) {
+    int without =
+        context.members().size()
+            - NamespacePresence.podsWithNamespace(context, context.members(), name).size();
+    return each(
+        context,
+        name::equals,
+        ObservedNamespace::clusterSize,
+        size -> context.sizes().contains(size + without),
+        "is not present on every Aerospike node");
+  }
+
+  private static List<String> factors(
+      SafetyContext context, Function<ObservedNamespace, Reading<Integer>> factor) {
+    List<String> failures =
+        new ArrayList<>(
+            each(context, factor, number -> number > 0, "has no effective replication factor"));
+    for (String name : NamespaceFacts.names(context)) {
+      if (NamespaceFacts.values(context, name, factor).distinct().count() > 1) {
+        failures.add(
+            "namespace "
+                + name
+                + " has different replication factors on different Aerospike nodes");
+      }
+    }
+    return failures;
+  }
+
+  /**
+   * Nodes with different replication factors stop migrating until the factors are equal and one
+   * node has left (server 8.1.2). Running nodes must therefore get a new factor before any pod
+   * starts with it.
+   */
+  static List<String> checkReplicationFactorUnchanged(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (Map.Entry<String, Integer> namespace :
+        ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
+      if (NamespaceFacts.values(
+              context, namespace.getKey(), ObservedNamespace::configuredReplicationFactor)
+          .anyMatch(running -> !running.equals(namespace.getValue()))) {
+        failures.add(
+            "namespace "
+                + namespace.getKey()
+                + " is changing to replication factor "
+                + namespace.getValue()
+                + ", which must be set on all running Aerospike nodes before a pod starts with it");
+      }
+    }
+    return failures.isEmpty() || LostPodChecks.startsWithRunningFactors(context)
+        ? List.of()
+        : failures;
+  }
+
+  /** The part of {@link CapacityChecks#checkNoStopWrites} that more room does not cure. */
+  static List<String> checkStopWritesKnown(SafetyContext context) {
+    Predicate<String> desired = name -> NamespacePresence.isInSpec(context, name);
+    List<String> failures =
+        new ArrayList<>(
+            each(context, desired, ObservedNamespace::stopWrites, _ -> true, "is in stop-writes"));
+    failures.addAll(
+        each(
+            context,
+            ObservedNamespace::clockSkewStopWrites,
+            stopped -> !stopped,
+            "is in stop-writes because of clock skew"));
+    return failures;
+  }
+
+  /** The only replica may be stopped if it returns with its data: that is downtime, not loss. */
+  static List<String> checkReplicaAvailable(SafetyContext context) {
+    List<String> failures =
+        tooFew(context, NamespaceFacts.names(context), ObservedNamespace::replicationFactor);
+    return failures.isEmpty() ? checkUpdatesKept(context) : failures;
+  }
+
+  /**
+   * While the only replica is down, another node accepts an update as a new record. When the pod
+   * returns, the version with the higher generation replaces the other (server 8.1.2).
+   */
+  private static List<String> checkUpdatesKept(SafetyContext context) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : NamespaceFacts.names(context)) {
+      if (NamespacePresence.isInSpec(context, name)
+          && NamespaceFacts.values(context, name, ObservedNamespace::replicationFactor)
+                  .filter(replicas -> replicas == 1)
+                  .count()
+              > 1) {
+        risks.put(
+            name,
+            "namespace %s has replication factor 1, so an update of a record on %s can be lost while the pod is down; raise replication-factor, or stop the writers before you accept the loss"
+                .formatted(name, String.join(", ", context.targets())));
+      }
+    }
+    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+  }
+
+  /** When all pods stop together, no replica survives unless it is on a PVC. */
+  static List<String> checkPersisted(SafetyContext context) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    // A running pod delays the deletion of its PVC only until it stops.
+    List<String> emptied =
+        ClusterPvcs.of(context.observed()).all().stream()
+            .filter(pvc -> pvc.object().terminating())
+            .map(Pvc::pod)
+            .filter(context.members()::contains)
+            .distinct()
+            .toList();
+    for (String name : NamespaceFacts.names(context)) {
+      if (!emptied.isEmpty()
+          && NamespaceFacts.values(context, name, ObservedNamespace::replicationFactor)
+              .anyMatch(replicas -> replicas <= emptied.size())) {
+        risks.put(
+            name,
+            "namespace %s may have records only on %s, whose PVCs are being deleted and are lost when the pods stop"
+                .formatted(name, String.join(", ", emptied)));
+      }
+    }
+    NonPersistentNamespaces.causes(context.spec(), context.observed().resource().names())
+        .forEach(
+            (name, cause) ->
+                risks.put(
+                    name,
+                    "namespace %s %s, so its data is lost when all pods stop"
+                        .formatted(name, cause)));
+    return context.dataLossOverride().failures(risks);
+  }
+
+  static List<String> checkNodeLosses(SafetyContext context) {
+    Set<String> names = NamespaceFacts.names(context);
+    if (!names.isEmpty() && NamespacePresence.targetMayHaveOtherNamespaces(context)) {
+      names.addAll(ReplicationFactors.of(context.spec()).namespaces());
+    }
+    return tooFew(context, names, ObservedNamespace::configuredReplicationFactor);
+  }
+
+  private static List<String> tooFew(
+      SafetyContext context,
+      Set<String> names,
+      Function<ObservedNamespace, Reading<Integer>> factor) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : names) {
+      // An evicted pod starts from the ConfigMap, which drops a namespace only with consent.
+      Optional<String> risk =
+          NamespacePresence.isInSpec(context, name)
+                  || context.effect().returns() == Effect.Returns.WITH_VOLUMES
+              ? lastReplica(context, name, factor)
+              : removedNamespace(context, name);
+      risk.filter(_ -> !context.dataLossOverride().covers(name))
+          .ifPresent(text -> risks.put(name, "namespace " + name + text));
+    }
+    return risks.isEmpty() || awaitsOtherNodes(context)
+        ? List.copyOf(risks.values())
+        : context.dataLossOverride().failures(risks);
+  }
+
+  /** Consent does not shorten such a wait, and the risk usually ends with it. */
+  private static boolean awaitsOtherNodes(SafetyContext context) {
+    return context.effect().stops() == Effect.Stops.MEMBER
+        && !context.effect().endsStall()
+        && !(PodChecks.checkOtherPodsReady(context).isEmpty()
+            && MembershipChecks.migrations(context).isEmpty());
+  }
+
+  private static Optional<String> lastReplica(
+      SafetyContext context, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
+    Set<String> down =
+        new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
+    down.addAll(context.operatorState().disruption().lostNodes().keySet());
+    Optional<Integer> replicas = NamespaceFacts.values(context, name, factor).min(Integer::compare);
+    if (replicas.filter(count -> down.size() < count).isPresent()) {
+      return Optional.empty();
+    }
+    // With more replicas the wait ends when the other nodes return, unless they are stalled.
+    Optional<String> cause =
+        replicas.equals(Optional.of(1)) || context.effect().endsStall()
+            ? RestartDataLoss.cause(context, name).map(text -> ", which are lost because " + text)
+            : Optional.of("");
+    return cause.map(
+        because ->
+            replicas
+                    .map(count -> " has replication factor " + count)
+                    .orElse(" has an unknown replication factor")
+                + ", and "
+                + String.join(", ", down)
+                + " may hold the only replicas of some records"
+                + because);
+  }
+
+  /**
+   * Blocks at the first pod rather than the last, because the namespace name may just be mistyped.
+   */
+  private static Optional<String> removedNamespace(SafetyContext context, String name) {
+    boolean empty =
+        each(
+                context,
+                name::equals,
+                ObservedNamespace::masterObjects,
+                count -> count == 0,
+                "has records")
+            .isEmpty();
+    return empty || NamespacePresence.podsWithNamespace(context, context.targets(), name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(" has records but was removed from the spec");
+  }
+
+  static List<String> checkEnoughNodes(SafetyContext context) {
+    int remaining =
+        context.topology().pods().size() - context.targets().size() - context.ignored().size();
+    // In a scale-down to one node, the factor is lowered after the removal.
+    Map<String, Integer> desired =
+        remaining == 1 ? ReplicationFactors.of(context.spec()).byNamespace() : Map.of();
+    List<String> failures = new ArrayList<>();
+    for (String name : NamespaceFacts.names(context)) {
+      if (NamespacePresence.isInSpec(context, name)
+          && NamespaceFacts.values(context, name, ObservedNamespace::configuredReplicationFactor)
+              .anyMatch(
+                  replicas ->
+                      Math.min(replicas, desired.getOrDefault(name, replicas)) > remaining)) {
+        failures.add(
+            "namespace "
+                + name
+                + " has a replication factor above the "
+                + remaining
+                + " Aerospike nodes that would remain");
+      }
+    }
+    ServerConfig.ofRacks(context.spec())
+        .map(ServerConfig::minClusterSize)
+        .filter(least -> least > remaining)
+        .findFirst()
+        .ifPresent(
+            least ->
+                failures.add(
+                    "only "
+                        + remaining
+                        + " Aerospike nodes would remain, but min-cluster-size is "
+                        + least
+                        + "; lower it or raise spec.size"));
+    return failures;
+  }
+
+  static List<String> checkRecordCountsKnown(SafetyContext context) {
+    return each(
+        context, ObservedNamespace::masterObjects, count -> count >= 0, "has no record count");
+  }
+
+  private static <T> List<String> each(
+      SafetyContext context,
+      Function<ObservedNamespace, Reading<T>> field,
+      Predicate<T> good,
+      String bad) {
+    return each(context, _ -> true, field, good, bad);
+  }
+
+  private static <T> List<String> each(
+      SafetyContext context,
+      Predicate<String> selected,
+      Function<ObservedNamespace, Reading<T>> field,
+      Predicate<T> good,
+      String bad) {
+    List<String> failures = new ArrayList<>();
+    for (String member : context.members()) {
+      context
+          .node(member)
+          .known()
+          .ifPresent(node -> failures.addAll(each(member, node, selected, field, good, bad)));
+    }
+    return failures;
+  }
+
+  private static <T> List<String> each(
+      String member,
+      AerospikeNodeInfo node,
+      Predicate<String> selected,
+      Function<ObservedNamespace, Reading<T>> field,
+      Predicate<T> good,
+      String bad) {
+    return switch (node.namespaces()) {
+      case Reading.Unknown<SortedMap<String, ObservedNamespace>>(String why) ->
+          List.of(member + " did not report its namespaces: " + why);
+      case Reading.Known<SortedMap<String, ObservedNamespace>>(var all) -> {
+        List<String> failures = new ArrayList<>();
+        all.forEach(
+            (name, one) ->
+                MembershipChecks.violation(field.apply(one), good, bad)
+                    .filter(_ -> selected.test(name))
+                    .ifPresent(
+                        text -> failures.add("namespace " + name + " on " + member + " " + text)));
+        yield failures;
+      }
+    };
+  }
+}

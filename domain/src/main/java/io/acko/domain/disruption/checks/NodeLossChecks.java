@@ -1,0 +1,240 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.PodFacts;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.LostNode;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/** Checks based on the recorded history of lost nodes, which Aerospike itself does not report. */
+public final class NodeLossChecks {
+  private NodeLossChecks() {}
+
+  static List<String> checkHistoryKnown(SafetyContext context) {
+    boolean known =
+        context.operatorState().disruption().lastStable().isPresent()
+            || (context.members().isEmpty() && context.unacceptedLosses().isEmpty());
+    return known
+        ? List.of()
+        : List.of(
+            "the cluster has never been observed stable, so earlier node losses are "
+                + "unknown. If a pod prevents it from becoming stable, delete that pod manually"
+                + " (it may hold the last replica of some records)");
+  }
+
+  /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */
+  static List<String> checkTargetUnhealthy(SafetyContext context) {
+    return context.targets().stream()
+        .filter(name -> isHealthyMember(context, name))
+        .map(name -> name + " is ready and is not known to have left the cluster")
+        .toList();
+  }
+
+  private static boolean isHealthyMember(SafetyContext context, String name) {
+    boolean isOutside =
+        switch (context.facts(name).membership()) {
+          case MEMBER -> false;
+          // In a cluster of two, the pod that stayed also looks isolated.
+          case ISOLATED -> hasLeft(context, name) || !isReady(context, name);
+          case NEVER_JOINED, STOPPED, REFUSED, ORPHAN, UNREADY -> true;
+        };
+    return !isOutside
+        && context
+            .pod(name)
+            .filter(
+                pod ->
+                    OrderedPodCreation.blocksNewCluster(
+                        context.observed(), context.operatorState(), pod))
+            .isEmpty();
+  }
+
+  private static boolean isReady(SafetyContext context, String name) {
+    return context.pod(name).filter(ObservedPod::isServerReady).isPresent();
+  }
+
+  private static boolean hasLeft(SafetyContext context, String name) {
+    return context.operatorState().disruption().lostNodes().containsKey(name);
+  }
+
+  static List<String> keyChanged(SafetyContext context) {
+    Optional<String> key = MembershipChecks.key(context);
+    List<String> failures = new ArrayList<>();
+    for (Map.Entry<String, LostNode> lost :
+        context
+            .operatorState()
+            .disruption()
+            .withLostNodes(replaced(context))
+            .lostNodes()
+            .entrySet()) {
+      if (key.equals(Optional.of(lost.getValue().clusterKey()))
+          && !hasStayed(context, lost.getKey(), lost.getValue().pod())) {
+        failures.add(unnoticed(lost.getKey()));
+      }
+    }
+    context.operatorState().journal().started().stream()
+        .filter(entry -> key.equals(Optional.of(entry.clusterKey())))
+        .forEach(entry -> failures.addAll(unnoticed(context, entry)));
+    return failures.stream().distinct().toList();
+  }
+
+  /**
+   * Removing an unready pod does not change the cluster key. If its replacement is ready under the
+   * recorded key, it had joined before the key was read, and the pod cache was stale.
+   */
+  private static List<String> unnoticed(SafetyContext context, Disruption disruption) {
+    return disruption.pods().entrySet().stream()
+        .filter(
+            pod ->
+                context.members().contains(pod.getKey())
+                    || (disruption.isScaleDown() && disruption.wasReady()))
+        .filter(pod -> !hasStayed(context, pod.getKey(), pod.getValue()))
+        .filter(pod -> disruption.wasReady() || !isReady(context, pod.getKey()))
+        .map(pod -> unnoticed(pod.getKey()))
+        .toList();
+  }
+
+  private static String unnoticed(String pod) {
+    return "the cluster key has not changed since " + pod + " left";
+  }
+
+  /** Returns whether the pod is a member and still has the given UID. */
+  private static boolean hasStayed(SafetyContext context, String name, Uid uid) {
+    return context.members().contains(name) && isSame(context, name, uid);
+  }
+
+  private static boolean isSame(SafetyContext context, String name, Uid uid) {
+    return context.pod(name).filter(pod -> pod.uid().equals(uid)).isPresent();
+  }
+
+  /** Returns the nodes of the last stable snapshot that have since been lost or restarted. */
+  public static Map<String, LostNode> lostNodes(SafetyContext context) {
+    return losses(context, (name, uid) -> isNodeLost(context, name, uid));
+  }
+
+  private static Map<String, LostNode> replaced(SafetyContext context) {
+    return losses(context, (name, uid) -> !isSame(context, name, uid));
+  }
+
+  private static Map<String, LostNode> losses(
+      SafetyContext context, BiPredicate<String, Uid> isLost) {
+    Map<String, LostNode> found = new TreeMap<>();
+    context
+        .operatorState()
+        .disruption()
+        .lastStable()
+        .ifPresent(
+            stable ->
+                stable
+                    .pods()
+                    .forEach(
+                        (name, uid) -> {
+                          if (isLost.test(name, uid)) {
+                            found.put(
+                                name,
+                                new LostNode(
+                                    uid,
+                                    stable.clusterKey(),
+                                    context.now(),
+                                    isEvicted(context, name, uid)));
+                          }
+                        }));
+    return found;
+  }
+
+  private static boolean isNodeLost(SafetyContext context, String name, Uid uid) {
+    Optional<ObservedPod> same = context.pod(name).filter(pod -> pod.uid().equals(uid));
+    return same.filter(ObservedPod::isServerReady).isEmpty()
+        || hasRestarted(context, name)
+        || (isUnreachable(context, name) && hasChanged(context));
+  }
+
+  private static boolean isEvicted(SafetyContext context, String name, Uid uid) {
+    return context
+        .pod(name)
+        .filter(pod -> pod.uid().equals(uid) && pod.readiness().evicted())
+        .isPresent();
+  }
+
+  private static boolean isUnreachable(SafetyContext context, String name) {
+    return context.observed().clusterKey(name).known().isEmpty();
+  }
+
+  /** Returns whether any node reports a cluster key other than the last stable one. */
+  private static boolean hasChanged(SafetyContext context) {
+    String before =
+        context
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .map(StableClusterSnapshot::clusterKey)
+            .orElse("");
+    return context.nodes().stream()
+        .flatMap(node -> node.membership().key().known().stream())
+        .anyMatch(key -> !key.equals(before));
+  }
+
+  /** Detects a server container that restarted between two reconciles. */
+  private static boolean hasRestarted(SafetyContext context, String name) {
+    return started(context, name)
+        .filter(start -> !start.isBefore(stableSince(context)))
+        .isPresent();
+  }
+
+  /**
+   * Returns the process start time. It may be a few seconds late, because uptime is rounded down
+   * and was read earlier.
+   */
+  private static Optional<Instant> started(SafetyContext context, String name) {
+    return context
+        .node(name)
+        .known()
+        .map(AerospikeNodeInfo::host)
+        .flatMap(host -> host.uptime().known())
+        .map(context.now()::minus);
+  }
+
+  private static Instant stableSince(SafetyContext context) {
+    return context
+        .operatorState()
+        .disruption()
+        .lastStable()
+        .map(StableClusterSnapshot::since)
+        .orElse(Instant.MAX);
+  }
+
+  /** Records that clients wrote to such a node, as in a network partition, exist nowhere else. */
+  static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    List<String> failures = new ArrayList<>();
+    for (String pod : context.targets()) {
+      if (context.facts(pod).membership() != PodFacts.Membership.ISOLATED) {
+        continue;
+      }
+      for (String name : NonPersistentNamespaces.namespaces(context.spec(), observed.names())) {
+        if (!context.dataLossOverride().covers(name) && !isEmpty(observed, pod, name)) {
+          failures.add(
+              "%s formed a separate cluster and may hold records of namespace %s that no other node has; restore its connection to the other pods or, %s"
+                  .formatted(pod, name, context.dataLossOverride().hint(List.of(name))));
+        }
+      }
+    }
+    return failures;
+  }
+
+  private static boolean isEmpty(ObservedCluster observed, String pod, String name) {
+    return observed.node(pod).flatMap(node -> node.masterObjects(name)).is(0L);
+  }
+}

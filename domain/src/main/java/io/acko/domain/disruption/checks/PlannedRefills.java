@@ -1,0 +1,159 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.RefillRequest;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.storage.DeletedRecords;
+import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Refill;
+import io.acko.domain.status.RefillPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Decides which restarts refill their pod, and which namespaces may be emptied (ADR 0073). */
+public final class PlannedRefills {
+  /**
+   * How long a running server may take to become Ready before its pod is replaced without a refill.
+   */
+  public static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
+
+  private PlannedRefills() {}
+
+  /**
+   * Returns whether a pod that is due for a refill has only just started. It has received records
+   * already, so replacing it as an unready pod would bring back those deleted since.
+   */
+  public static boolean isStarting(
+      ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
+    return !pod.ready()
+        && isRequested(
+            observed.resource().spec(), observed.resource().names(), state.operation(), pod)
+        && observed
+            .node(pod.name())
+            .flatMap(node -> node.host().uptime())
+            .map(uptime -> uptime.compareTo(STARTUP_GRACE) < 0)
+            .is(true);
+  }
+
+  /** Returns whether a planned restart of the pod, for any reason, empties its storage. */
+  public static boolean isRequested(
+      ClusterSpec spec, ObjectNames names, Optional<OperationState> operation, ObservedPod pod) {
+    return RefillRequest.isRequestedFor(spec, operation, pod)
+        && !RefillRequest.namespaces(spec, names, pod).isEmpty();
+  }
+
+  /**
+   * Returns whether a pod awaits its refill or a restart with refill. The answer is the same for a
+   * whole rolling restart, so that the ConfigMaps have it before the first pod is deleted.
+   */
+  public static boolean isDue(ObservedCluster observed, PersistedOperatorState state) {
+    ClusterResource resource = observed.resource();
+    if (!resource.spec().requestsRefill()) {
+      return false;
+    }
+    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
+    return state.disruption().refill().filter(Refill::isUndecided).isPresent()
+        || observed.pods().stream()
+            .filter(
+                pod ->
+                    !revisions.isCurrent(pod.name())
+                        || RefillRequest.isPending(state.operation(), pod)
+                        || pod.isOnAnyNodeOf(resource.spec().blockedNodes()))
+            .anyMatch(
+                pod -> isRequested(resource.spec(), resource.names(), state.operation(), pod));
+  }
+
+  /**
+   * Returns the plan for a restart that has passed the safety checks. Those checks also pass if the
+   * user accepts downtime or data loss, so the replicas are counted again.
+   */
+  public static Optional<RefillPlan> plan(SafetyContext context) {
+    List<String> stored = RefillRequest.namespaces(context);
+    if (stored.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean stable =
+        !context.effect().endsStall()
+            && context.targets().size() == 1
+            && stored.stream().allMatch(name -> keepsAllReplicas(context, name))
+            && stored.stream().noneMatch(name -> IncompleteReplicas.forbidRefill(context, name));
+    return Optional.of(
+        new RefillPlan(
+            stored.stream()
+                .filter(
+                    name ->
+                        stable
+                            && isReplicated(
+                                context.nodes(), name, ObservedNamespace::replicationFactor))
+                .toList(),
+            CapacityFacts.of(context)
+                .map(
+                    facts ->
+                        facts.cluster().whileAway(context.targets()).forecast().reached().stream()
+                            .allMatch(Usage::evicts))
+                .is(true)));
+  }
+
+  /**
+   * Returns whether every record has all its replicas while the target is empty, or the user
+   * accepts fewer. Otherwise one crash during the refill would make records read as absent.
+   */
+  static boolean keepsAllReplicas(SafetyContext context, String namespace) {
+    return canRestoreReplicas(context, namespace) || context.dataLossOverride().covers(namespace);
+  }
+
+  /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
+  public static List<String> prevented(ObservedCluster observed, Instant now) {
+    ClusterResource resource = observed.resource();
+    SafetyContext all = SafetyContext.of(observed, resource.status().operatorState(), now);
+    SafetyContext withoutOne = all.evicting(all.members().stream().limit(1).toList());
+    // The room is known only if every pod that will exist has reported it.
+    Stream<String> withoutRoom =
+        observed.pods().stream()
+            .filter(_ -> all.nodes().size() >= resource.spec().size())
+            .flatMap(
+                pod -> RefillRequest.namespaces(resource.spec(), resource.names(), pod).stream())
+            .filter(name -> !canRestoreReplicas(withoutOne, name));
+    return Stream.concat(
+            DeletedRecords.withoutSpareNode(resource.spec(), resource.names()), withoutRoom)
+        .distinct()
+        .filter(name -> !all.dataLossOverride().covers(name))
+        .toList();
+  }
+
+  /** Returns whether a node has the namespace, and all that do report a factor of at least 2. */
+  public static boolean isReplicated(
+      List<AerospikeNodeInfo> nodes,
+      String namespace,
+      Function<ObservedNamespace, Reading<Integer>> factor) {
+    List<ObservedNamespace> found =
+        nodes.stream()
+            .flatMap(node -> node.namespaces().known().stream())
+            .flatMap(all -> Stream.ofNullable(all.get(namespace)))
+            .toList();
+    return !found.isEmpty()
+        && found.stream()
+            .allMatch(one -> factor.apply(one).map(replicas -> replicas >= 2).is(true));
+  }
+
+  private static boolean canRestoreReplicas(SafetyContext context, String namespace) {
+    return CapacityFacts.of(context)
+        .map(facts -> facts.canRestoreReplicas(context.targets(), namespace))
+        .is(true);
+  }
+}

@@ -1,0 +1,298 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.EphemeralStorage;
+import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.state.topology.RackStatefulSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks based on the state of pods and StatefulSets in Kubernetes. */
+final class PodChecks {
+  private PodChecks() {}
+
+  static List<String> checkStatefulSetsObserved(SafetyContext context) {
+    return context.topology().statefulSets().stream()
+        .filter(set -> !set.isObserved())
+        .map(
+            set ->
+                "the controller has not observed the latest generation of StatefulSet "
+                    + set.name())
+        .toList();
+  }
+
+  static List<String> checkTargetReady(SafetyContext context) {
+    return context.targets().stream()
+        .filter(name -> !context.members().contains(name))
+        .map(name -> name + " is not a member of the cluster")
+        .toList();
+  }
+
+  static List<String> checkTargetOutdated(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : context.targets()) {
+      Optional<ObservedPod> pod = context.pod(name);
+      if (pod.isEmpty()) {
+        failures.add(name + " does not exist");
+      } else if (pod.get().terminating()) {
+        failures.add(name + " is terminating");
+      } else if (context.revisions().isCurrent(name) && !needsRestartAnyway(context, pod.get())) {
+        failures.add(name + " is already up to date" + problemSuffix(pod.get()));
+      }
+    }
+    return failures;
+  }
+
+  /** Returns whether the pod must be replaced for a reason other than its revision. */
+  static boolean needsRestartAnyway(SafetyContext context, ObservedPod pod) {
+    return OrphanNodes.isOrphan(context.observed(), pod.name())
+        || context.isRestartRequested(pod)
+        || context.hasLostVolume(pod.name())
+        || pod.isOnAnyNodeOf(context.spec().blockedNodes());
+  }
+
+  static List<String> stateKnown(SafetyContext context) {
+    return context.targets().stream()
+        .filter(
+            name ->
+                context
+                    .pod(name)
+                    .filter(pod -> pod.server() != ServerContainerState.UNKNOWN)
+                    .isEmpty())
+        .map(
+            name ->
+                context.pod(name).isEmpty()
+                        && !context.targetsReturn()
+                        && context.facts(name).isNew()
+                    ? name
+                        + " does not exist and its volumes may hold records; let the StatefulSet"
+                        + " create it, or delete its PVCs if it never ran"
+                    : "the state of the Aerospike container in " + name + " is unknown")
+        .toList();
+  }
+
+  static List<String> checkNoEphemeralData(SafetyContext context) {
+    return context.targets().stream()
+        .flatMap(
+            pod ->
+                EphemeralStorage.volumesAtRisk(context, pod).stream()
+                    .map(
+                        volume ->
+                            "emptyDir volume "
+                                + volume
+                                + " of "
+                                + pod
+                                + " may hold data that would be lost"))
+        .toList();
+  }
+
+  /** Validation covers the spec, but a pod may run a template of ACKO. */
+  static List<String> checkMetadataPersisted(SafetyContext context) {
+    List<String> without =
+        context.topology().pods().stream()
+            .filter(name -> !context.spec().skipWorkDirValidate() && losesMetadata(context, name))
+            .toList();
+    return without.isEmpty()
+        ? List.of()
+        : List.of(
+            "index definitions and UDFs would be lost, because the older pod template of "
+                + String.join(", ", without)
+                + " does not store them on the PVC; unset spec.lifecycle.hibernated and run acko"
+                + " restart first, or accept the loss with"
+                + " spec.validationPolicy.skipWorkDirValidate: true");
+  }
+
+  private static boolean losesMetadata(SafetyContext context, String name) {
+    return context
+        .topology()
+        .forPod(name)
+        .map(set -> context.observed().resource().rack(set.id()))
+        .map(
+            rack -> MetadataStorage.of(context.spec(), rack, context.observed().resource().names()))
+        .filter(metadata -> metadata.location().isOnPvc())
+        .flatMap(metadata -> context.pod(name).filter(pod -> !metadata.isUsedBy(pod)))
+        .isPresent();
+  }
+
+  /**
+   * The target counts towards {@code maxIgnorablePods}, together with the ignorable pods of its
+   * rack. With a lower limit the cluster never counts as stable, and other checks wait for that.
+   */
+  static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : context.targetIsDown() ? context.targets() : List.<String>of()) {
+      Optional<RackStatefulSet> set = context.topology().forPod(name);
+      long needed =
+          1
+              + set.stream()
+                  .flatMap(one -> one.pods().stream())
+                  .filter(
+                      pod ->
+                          !pod.equals(name)
+                              && context.isIgnorable(pod)
+                              && !context.facts(pod).isEmptySurplus())
+                  .count();
+      if (set.filter(
+              one -> context.spec().rackConfig().maxIgnorablePods().of(one.replicas()) >= needed)
+          .isEmpty()) {
+        failures.add(
+            name
+                + " is not ready and may hold the last replica of some records; fix the pod, or"
+                + " accept its loss with spec.rackConfig.maxIgnorablePods: "
+                + needed);
+      }
+    }
+    return failures;
+  }
+
+  static List<String> checkOtherPodsReady(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    for (String name : context.members()) {
+      Optional<ObservedPod> pod = context.pod(name);
+      if (pod.isEmpty()) {
+        failures.add(name + " does not exist yet");
+      } else if (pod.get().terminating()) {
+        failures.add(name + " is terminating");
+      } else if (pod.get().isJoining()) {
+        if (!mayStallJoin(context) && !context.targets().contains(name)) {
+          failures.add(name + " is still joining the cluster or receiving data");
+        }
+      } else if (pod.get().server() != ServerContainerState.READY) {
+        String desired = context.revisions().isCurrent(name) ? " is up to date but " : " is ";
+        failures.add(
+            name + desired + "not ready" + problemSuffix(pod.get()) + remedy(context, pod.get()));
+      }
+    }
+    return failures;
+  }
+
+  /**
+   * A broken target can be what keeps a node's first migration from ending. Removing a pod without
+   * a server cannot help with that, and neither can stopping one that serves another cluster.
+   */
+  private static boolean mayStallJoin(SafetyContext context) {
+    return context.targetIsDown()
+        && context.targets().stream().noneMatch(context::isServing)
+        && (context.targetsReturn()
+            || context.targetPods().anyMatch(pod -> pod.server() != ServerContainerState.ABSENT));
+  }
+
+  /** Names the user's action for an unready pod that the operator cannot safely repair. */
+  private static String remedy(SafetyContext context, ObservedPod pod) {
+    if (pod.server() == ServerContainerState.ABSENT
+        && pod.awaitsNode()
+        && pod.problem().isPresent()) {
+      return "; "
+          + PendingPods.remedy(pod)
+          + (context.isIgnorable(pod.name())
+              ? ", or continue without it by raising spec.rackConfig.maxIgnorablePods"
+              : "");
+    }
+    return context.targetIsDown()
+            && !context.revisions().isCurrent(pod.name())
+            && pod.server() != ServerContainerState.UNKNOWN
+        ? "; if this lasts, kubectl delete pod "
+            + pod.name()
+            + " applies the change but loses the records that only this pod holds outside a PVC"
+        : "";
+  }
+
+  /**
+   * Stops a rolling restart or the replacement of a rack at a pod that is not Ready because of a
+   * container other than the server. Outdated pods do not count, because the restart may fix them.
+   * Unready pods that need a restart for another reason do not block each other.
+   */
+  static List<String> checkUpdatedPodsReady(SafetyContext context) {
+    boolean stopsUnreadyPod = context.targetPods().noneMatch(ObservedPod::ready);
+    // Removing an unready pod neither spreads the change nor takes an endpoint away.
+    if (context.targetIsDown() || (stopsUnreadyPod && !context.targetsReturn())) {
+      return List.of();
+    }
+    List<ObservedPod> updated =
+        context.topology().pods().stream()
+            .filter(
+                name -> !context.targets().contains(name) && context.revisions().isCurrent(name))
+            .flatMap(name -> context.pod(name).stream())
+            .filter(pod -> !(stopsUnreadyPod && needsRestartAnyway(context, pod)))
+            .toList();
+    // maxIgnorablePods must not hide the only evidence that the new revision cannot start.
+    boolean isUnproven = updated.stream().noneMatch(ObservedPod::ready);
+    return updated.stream()
+        .filter(pod -> !pod.ready())
+        .filter(
+            pod ->
+                pod.isServerReady()
+                    || (isUnproven
+                        && context.ignored().contains(pod.name())
+                        && pod.hasFailedContainer()))
+        .map(
+            pod ->
+                pod.name()
+                    + " is up to date but not Ready"
+                    + problemSuffix(pod)
+                    + "; if this lasts, fix or remove the container that is not ready, or revert the change")
+        .toList();
+  }
+
+  private static String problemSuffix(ObservedPod pod) {
+    return pod.problem().map(problem -> ": " + problem).orElse("");
+  }
+
+  static List<String> checkRemovedPodsGone(SafetyContext context) {
+    List<String> expected = context.topology().pods();
+    Stream<String> finalizing =
+        context.targets().stream()
+            .filter(
+                name ->
+                    context.targetsReturn()
+                        && context.pod(name).filter(ObservedPod::forceDeleted).isPresent())
+            .map(
+                name ->
+                    name
+                        + " was force-deleted but still exists; remove the entries in its metadata.finalizers");
+    Stream<String> scaledDown =
+        context.observed().pods().stream()
+            .map(ObservedPod::name)
+            .filter(name -> !expected.contains(name))
+            .map(
+                name ->
+                    name
+                        + " was scaled down but still exists"
+                        + OrderedPodCreation.blockedRemoval(context.observed())
+                            .map(why -> ": " + why)
+                            .orElse(""));
+    return Stream.concat(finalizing, scaledDown).toList();
+  }
+
+  static List<String> checkMinTwoNodes(SafetyContext context) {
+    return context.members().size() >= 2
+            || context.ignored().stream().noneMatch(pod -> context.facts(pod).desired())
+        ? List.of()
+        : List.of(
+            "without "
+                + String.join(", ", context.ignored())
+                + ", fewer than two Aerospike nodes are left to confirm that the cluster is stable");
+  }
+
+  /**
+   * A cluster resumes with its current StatefulSets. Validation covers only the spec, which may
+   * already have fewer pods per rack.
+   */
+  static List<String> checkResumable(SafetyContext context) {
+    return context.topology().statefulSets().stream()
+        .filter(set -> OrderedPodCreation.applies(context.observed()) && set.replicas() > 1)
+        .map(
+            set ->
+                ("with OrderedReady, StatefulSet %s could not start its %d pods together on resume;"
+                        + " unset spec.lifecycle.hibernated until each rack has one pod")
+                    .formatted(set.name(), set.replicas()))
+        .toList();
+  }
+}

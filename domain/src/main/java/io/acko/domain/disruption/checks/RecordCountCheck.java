@@ -1,0 +1,76 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Compares record counts before and after a scale-down. On Community Edition, no other statistic
+ * reliably shows data loss.
+ *
+ * <p>Deletes, expirations, evictions and truncations also lower the count, and the servers'
+ * counters cannot correct it (server 8.1.2): those of the removed node are gone, expirations and
+ * evictions include replicas and are added only after a cycle, and truncated records are not
+ * counted. In such a namespace, a lower count is a loss only if all replicas of a record may be
+ * gone.
+ */
+public final class RecordCountCheck {
+  /** Allows for inexact counts. Losing two nodes loses at least 3.6% of the records. */
+  private static final double TOLERATED_FRACTION = 0.01;
+
+  private static final long TOLERATED_COUNT = 10;
+
+  private RecordCountCheck() {}
+
+  /**
+   * Returns a message if too many records are missing. Namespaces with a data loss override are
+   * skipped.
+   */
+  public static Optional<String> missing(SortedMap<String, Long> before, SafetyContext context) {
+    SortedMap<String, Long> after = NamespaceFacts.recordCounts(context);
+    DataLossOverride override = context.dataLossOverride();
+    List<String> missing = new ArrayList<>();
+    for (Map.Entry<String, Long> namespace : before.entrySet()) {
+      long had = namespace.getValue();
+      long has = after.getOrDefault(namespace.getKey(), 0L);
+      if (isSignificant(had - has, had)
+          && !override.covers(namespace.getKey())
+          && (!removesRecords(context, namespace.getKey())
+              || mayHaveLostAllReplicas(context, namespace.getKey()))) {
+        missing.add(
+            "namespace " + namespace.getKey() + " had " + had + " records and now has " + has);
+      }
+    }
+    return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
+  }
+
+  /** Returns whether more records are missing than inexact counts explain. */
+  static boolean isSignificant(long missing, long total) {
+    return missing > Math.max(TOLERATED_COUNT, total * TOLERATED_FRACTION);
+  }
+
+  private static boolean removesRecords(SafetyContext context, String name) {
+    return NamespaceFacts.values(
+            context, name, one -> new Reading.Known<>(one.hasDeletes() || one.hasExpirations()))
+        .anyMatch(Boolean::booleanValue);
+  }
+
+  /** An ignored pod may hold the only replica that the removed pod did not have. */
+  private static boolean mayHaveLostAllReplicas(SafetyContext context, String name) {
+    return !context.ignored().isEmpty()
+        || context
+            .operatorState()
+            .possibleDataLoss()
+            .filter(loss -> !loss.onlyRecentWrites() && loss.namespaces().contains(name))
+            .isPresent()
+        || NamespaceFacts.values(
+                context, name, one -> new Reading.Known<>(one.partitions().fresh().is(0L)))
+            .anyMatch(none -> !none);
+  }
+}

@@ -1,0 +1,154 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The comparisons that {@link Invariants} and {@link Scheduling} require, in reporting order. A
+ * check fails if a value that it needs is unknown.
+ */
+public enum SafetyCheck {
+  /** The status reflects the current generation of the spec. */
+  GENERATION_OBSERVED(Reason.GENERATION_NOT_OBSERVED, TimingChecks::generation),
+  /** The cluster is neither paused nor being deleted. */
+  NOT_PAUSED(Reason.PAUSED, Scheduling::paused),
+  /** A maintenance window is open. Repairs are exempt. */
+  IN_MAINTENANCE_WINDOW(Reason.OUTSIDE_MAINTENANCE_WINDOW, Scheduling::maintenance),
+  /**
+   * Only one disruption runs in the cluster at a time. A repair is exempt, because the running
+   * disruption may depend on it; it requires all other pods to be ready and counts earlier node
+   * losses instead.
+   */
+  NO_OTHER_DISRUPTION(Reason.DISRUPTION_IN_PROGRESS, TimingChecks::checkNoOtherDisruption),
+  /** The StatefulSet controller has observed the current pod template and replica count. */
+  STATEFULSETS_OBSERVED(Reason.STATEFUL_SET_NOT_OBSERVED, PodChecks::checkStatefulSetsObserved),
+  /** The pod has not already been restarted for the current revision without effect. */
+  RESTART_EFFECTIVE(Reason.RESTART_INEFFECTIVE, IneffectiveRestarts::check),
+  /** The pod to restart is a member of the cluster. */
+  TARGET_READY(Reason.TARGET_POD_NOT_READY, PodChecks::checkTargetReady),
+  /**
+   * An up-to-date pod is not replaced just because it is unready, since its replacement would be
+   * identical. Exceptions are orphans, restarts that the user requests, and pods that must move to
+   * a different Kubernetes node.
+   */
+  TARGET_OUTDATED(Reason.POD_UP_TO_DATE, PodChecks::checkTargetOutdated),
+  /** A healthy member needs a rolling restart with its checks, not a repair. */
+  TARGET_UNHEALTHY(Reason.POD_HEALTHY, NodeLossChecks::checkTargetUnhealthy),
+  /** It is known whether the target's server container is running. */
+  STATE_KNOWN(Reason.POD_STATE_UNKNOWN, PodChecks::stateKnown),
+  /** No emptyDir volume of the target holds data. */
+  NO_EPHEMERAL_DATA(Reason.EPHEMERAL_DATA, PodChecks::checkNoEphemeralData),
+  /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
+  UNREADY_POD_IGNORABLE(Reason.UNREADY_POD_MAY_HOLD_DATA, PodChecks::checkUnreadyPodIgnorable),
+  /** The server of a lost pod does not respond and is not a member of the cluster. */
+  LOST_SERVER_GONE(Reason.LOST_SERVER_STILL_RUNNING, LostPodChecks::checkServerGone),
+  /** The replacement of a lost pod gets no volume that the old server may still write to. */
+  VOLUMES_EXCLUSIVE(Reason.VOLUME_ON_LOST_NODE, LostPodChecks::checkVolumesExclusive),
+  /** The Kubernetes node has been lost for {@code replaceLostPodsAfter}. */
+  LOST_LONG_ENOUGH(Reason.WAITING_FOR_LOST_NODE, LostPodChecks::checkLostLongEnough),
+  /** Every other server is ready and not terminating. */
+  OTHER_PODS_READY(Reason.POD_NOT_READY, PodChecks::checkOtherPodsReady),
+  /** Pods that were scaled down no longer exist, and no finalizer keeps a force-deleted target. */
+  REMOVED_PODS_GONE(Reason.POD_TERMINATING, PodChecks::checkRemovedPodsGone),
+  /**
+   * If desired pods are ignored, at least two nodes remain, because a single node always looks
+   * stable.
+   */
+  MIN_TWO_NODES(Reason.TOO_FEW_SERVERS, PodChecks::checkMinTwoNodes),
+  /** Every Aerospike node responds. */
+  NODES_REACHABLE(Reason.AEROSPIKE_UNREACHABLE, MembershipChecks::checkReachable),
+  /** Node IDs are unique. Two nodes with the same ID are both excluded from the cluster. */
+  NODE_IDS_UNIQUE(Reason.DUPLICATE_NODE_ID, MembershipChecks::ids),
+  /** Every node reports the expected cluster size. */
+  SIZE(Reason.CLUSTER_SIZE_MISMATCH, MembershipChecks::size),
+  /** Every node reports cluster integrity. */
+  INTEGRITY(Reason.CLUSTER_INTEGRITY, MembershipChecks::integrity),
+  /** Every node is a member of a cluster. */
+  MEMBERSHIP(Reason.SERVER_NOT_MEMBER, MembershipChecks::membership),
+  /** The rebalance after the last cluster change has run. Before it, migration counters read 0. */
+  REBALANCED(Reason.REBALANCE_PENDING, MembershipChecks::rebalanced),
+  /** No migrations are pending. */
+  NO_MIGRATIONS(Reason.PARTITIONS_MIGRATING, MembershipChecks::migrations),
+  /** All nodes report the same cluster key. */
+  SAME_CLUSTER_KEY(Reason.CLUSTER_KEY_MISMATCH, MembershipChecks::checkSameKey),
+  /** {@code cluster-stable} returns that key on every node. */
+  STABLE(Reason.CLUSTER_UNSTABLE, MembershipChecks::stable),
+  /** The cluster key has changed since a node left. Responses with the old key are stale. */
+  KEY_CHANGED(Reason.CLUSTER_KEY_UNCHANGED, NodeLossChecks::keyChanged),
+  /**
+   * Each namespace is complete and configured alike on all nodes, unless a rollout is adding or
+   * removing it.
+   */
+  NAMESPACES_AGREE(Reason.NAMESPACE_MISMATCH, NamespaceHealthChecks::checkConsistent),
+  /** No pod would restart with a different replication factor, which would stall migrations. */
+  REPLICATION_FACTOR_UNCHANGED(
+      Reason.REPLICATION_FACTOR_CHANGES, NamespaceHealthChecks::checkReplicationFactorUnchanged),
+  /** No namespace is in stop-writes, or the disruption adds room. */
+  NO_STOP_WRITES(Reason.STOP_WRITES, CapacityChecks::checkNoStopWrites),
+  /** Clock skew is below the stop-writes limit. */
+  NO_CLOCK_SKEW(Reason.CLOCK_SKEW_TOO_LARGE, MembershipChecks::clocks),
+  /**
+   * A replica of every record remains or returns from a PVC, or the user accepts data loss in that
+   * namespace.
+   */
+  REPLICA_AVAILABLE(Reason.LAST_REPLICA, NamespaceHealthChecks::checkReplicaAvailable),
+  /** No write that a replica without free blocks has rejected would be lost. */
+  REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, IncompleteReplicas::check),
+  /** Every node reports the figures that the forecast needs. */
+  USAGE_KNOWN(Reason.USAGE_UNKNOWN, CapacityChecks::checkUsageKnown),
+  /** No node evicts records while the pods are away or start, or the user accepts data loss. */
+  NO_RECORDS_EVICTED(Reason.CAPACITY_THRESHOLD, CapacityChecks::checkNoRecordsEvicted),
+  /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
+  DATA_PERSISTED(Reason.DATA_NOT_PERSISTED, NamespaceHealthChecks::checkPersisted),
+  /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */
+  METADATA_PERSISTED(Reason.METADATA_NOT_PERSISTED, PodChecks::checkMetadataPersisted),
+  /** Every StatefulSet can start all its pods together, as a resume requires. */
+  RESUMABLE(Reason.RESUME_NOT_POSSIBLE, PodChecks::checkResumable),
+
+  /** The pods that need no restart are Ready with all their containers. */
+  UPDATED_PODS_READY(Reason.UPDATED_POD_NOT_READY, PodChecks::checkUpdatedPodsReady),
+  /** The user has approved the canary pod, if one is required. */
+  CANARY_APPROVED(Reason.AWAITING_CANARY_APPROVAL, CanaryRollout::checkApproved),
+  /** The cluster has been stable before, so later node losses are known. */
+  LOSS_HISTORY_KNOWN(Reason.NODE_HISTORY_UNKNOWN, NodeLossChecks::checkHistoryKnown),
+  /** Fewer nodes are lost, including the target, than the replication factor. */
+  LOSSES_BELOW_REPLICATION_FACTOR(
+      Reason.TOO_MANY_NODES_LOST, NamespaceHealthChecks::checkNodeLosses),
+  /** The last stable cluster had more replicas than nodes were lost since. */
+  WAS_REPLICATED(Reason.RECORDS_ON_LOST_NODE, LostPodChecks::checkWasReplicated),
+  /** A target that formed a separate cluster holds no data that a restart would lose. */
+  ISOLATED_NODE_EMPTY(Reason.ISOLATED_NODE_HAS_DATA, NodeLossChecks::checkIsolatedNodeEmpty),
+  /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
+  ENOUGH_NODES(Reason.INSUFFICIENT_NODES, NamespaceHealthChecks::checkEnoughNodes),
+  /** No node stops writes while the pods are away or when they start. */
+  ENOUGH_CAPACITY(Reason.INSUFFICIENT_CAPACITY, CapacityChecks::checkCapacity),
+  /** Record counts are known, so that they can be compared after the scale-down. */
+  RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),
+  /**
+   * No backup or restore is running, unless it has passed its deadline. This check is last, so that
+   * its reason is reported, and delays further backups, only if nothing else blocks.
+   */
+  NO_BACKUP_RUNNING(Reason.BACKUP_IN_PROGRESS, BackupChecks::checkNoneRunning);
+
+  private final Reason reason;
+
+  // A reference to a static method has no state.
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Function<SafetyContext, List<String>> blockers;
+
+  SafetyCheck(Reason reason, Function<SafetyContext, List<String>> blockers) {
+    this.reason = reason;
+    this.blockers = blockers;
+  }
+
+  /** Returns the reason of the problem that reports a failure of this check. */
+  public Reason reason() {
+    return reason;
+  }
+
+  List<FailedSafetyCheck> run(SafetyContext context) {
+    return blockers.apply(context).stream().map(text -> new FailedSafetyCheck(this, text)).toList();
+  }
+}

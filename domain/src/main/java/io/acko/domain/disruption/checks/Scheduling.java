@@ -1,0 +1,56 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.SafetyContext;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Decides when a disruption is wanted. None of this protects data: that is {@link Invariants}. */
+final class Scheduling {
+  private Scheduling() {}
+
+  /** Returns the checks that can delay the effect. */
+  static Set<SafetyCheck> requiredFor(Effect effect) {
+    Set<SafetyCheck> required = EnumSet.of(SafetyCheck.NOT_PAUSED);
+    if (effect.stops() == Effect.Stops.LOST_POD) {
+      required.add(SafetyCheck.LOST_LONG_ENOUGH);
+    }
+    if (effect.repairs()) {
+      return required;
+    }
+    if (effect.takesCopyAway()) {
+      required.add(SafetyCheck.IN_MAINTENANCE_WINDOW);
+    }
+    if (effect.returns() == Effect.Returns.AS_SPECIFIED) {
+      required.add(SafetyCheck.CANARY_APPROVED);
+    }
+    if (effect.takesCopyAway() || effect.returns() == Effect.Returns.ON_RESUME) {
+      required.add(SafetyCheck.NO_BACKUP_RUNNING);
+    }
+    return required;
+  }
+
+  static List<String> paused(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    if (context.spec().paused()) {
+      failures.add("reconciliation is paused; set spec.paused to false to continue");
+    }
+    if (context.observed().resource().deleting()) {
+      failures.add("the cluster is being deleted");
+    }
+    return failures;
+  }
+
+  static List<String> maintenance(SafetyContext context) {
+    return context.spec().isMaintenanceTime(context.now())
+        ? List.of()
+        : List.of(
+            context
+                .spec()
+                .nextMaintenance(context.now())
+                .map(next -> "the next maintenance window opens at " + next)
+                .orElse("spec.maintenanceWindows has no valid window"));
+  }
+}

@@ -1,0 +1,49 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.Disruption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Checks whether a disruption may start at this time. */
+final class TimingChecks {
+  private TimingChecks() {}
+
+  static List<String> generation(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    return resource.status().observedGeneration() == resource.generation()
+        ? List.of()
+        : List.of("status.observedGeneration is behind metadata.generation");
+  }
+
+  static List<String> checkNoOtherDisruption(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    List<Disruption> started = context.operatorState().journal().started();
+    // An open restart or repair may end only if its own pod is stopped again, or a stall is ended.
+    boolean repairs =
+        context.effect().endsStall()
+            || (!context.targets().isEmpty()
+                && started.stream()
+                    .anyMatch(entry -> entry.pods().keySet().containsAll(context.targets())));
+    started.stream()
+        .filter(entry -> entry.isScaleDown() || !repairs)
+        .map(entry -> describe(entry.pods().keySet()))
+        .forEach(pods -> failures.add("the disruption of " + pods + " is still in progress"));
+    context
+        .operatorState()
+        .disruption()
+        .scaleDownRollback()
+        .filter(
+            rollback ->
+                context.topology().isScaledBelow(rollback.statefulSet(), rollback.replicas()))
+        .ifPresent(
+            rollback -> failures.add(rollback.statefulSet() + " is rolling back a scale-down"));
+    return failures;
+  }
+
+  private static String describe(Set<String> pods) {
+    return pods.isEmpty() ? "a missing pod" : String.join(", ", pods);
+  }
+}

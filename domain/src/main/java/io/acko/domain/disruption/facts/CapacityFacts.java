@@ -1,0 +1,164 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Layout;
+import io.acko.domain.capacity.NodeCapacity;
+import io.acko.domain.capacity.NodeMemory;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Says which forecasts apply to a disruption, and to each part of the spec that is not applied. */
+public final class CapacityFacts {
+  /** A refused drain needs this much more room, so that client load does not toggle the PDB. */
+  private static final double HYSTERESIS = 1.02;
+
+  private final SafetyContext context;
+  private final ClusterCapacity cluster;
+
+  /** Uses the given capacity, which may be that after earlier steps of a change. */
+  public CapacityFacts(SafetyContext context, ClusterCapacity cluster) {
+    this.context = context;
+    this.cluster = cluster;
+  }
+
+  /** Measures the members. Evictions that the user accepts are left out. */
+  public static Reading<CapacityFacts> of(SafetyContext context) {
+    DataLossOverride consent = context.dataLossOverride();
+    return ClusterCapacity.of(context.observed(), context.members(), context.now())
+        .map(measured -> new CapacityFacts(context, measured.acceptingEvictions(consent::covers)));
+  }
+
+  public ClusterCapacity cluster() {
+    return cluster;
+  }
+
+  /** Returns the forecasts for the effect of the context. */
+  public List<Assessment> ofEffect() {
+    List<String> pods = context.targets();
+    return switch (context.effect().returns()) {
+      case AS_SPECIFIED -> ofRestart(pods);
+      case WITH_VOLUMES -> ofEviction(pods);
+      case ON_RESUME ->
+          List.of(
+              cluster.starting(context.members(), node -> asSpecified(node).restarted(List.of())));
+      case NEVER -> List.of(cluster.removing(pods));
+    };
+  }
+
+  /** Returns the forecasts for the time that the pods are away, and for their start. */
+  public List<Assessment> ofRestart(List<String> pods) {
+    Set<String> emptied = new TreeSet<>(RestartDataLoss.namespaces(context));
+    pods.stream()
+        .flatMap(pod -> RefillRequest.namespaces(context, pod))
+        .filter(name -> canRestoreReplicas(pods, name) || context.dataLossOverride().covers(name))
+        .forEach(emptied::add);
+    return List.of(
+        cluster.whileAway(pods),
+        cluster.starting(pods, node -> asSpecified(node).restarted(emptied)));
+  }
+
+  private List<Assessment> ofEviction(List<String> pods) {
+    boolean refused =
+        context.observed().status().problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
+    ClusterCapacity judged = refused ? cluster.grownBy(HYSTERESIS) : cluster;
+    Set<String> emptied =
+        NonPersistentNamespaces.namespaces(context.spec(), context.observed().names());
+    return List.of(judged.whileAway(pods), judged.starting(pods, node -> node.restarted(emptied)));
+  }
+
+  /** Returns whether the other nodes are enough, and have the room, for all replicas. */
+  public boolean canRestoreReplicas(List<String> pods, String namespace) {
+    long staying =
+        cluster.layout().without(pods).nodes().stream()
+            .filter(node -> node.namespaces().containsKey(namespace))
+            .count();
+    return staying >= cluster.layout().replicas().getOrDefault(namespace, 1)
+        && cluster.whileAway(pods).forecast().reached().stream()
+            .noneMatch(usage -> !usage.evicts() && usage.namespace().equals(namespace));
+  }
+
+  /**
+   * Returns the forecast for the sizes and limits of each edited rack. A rack is compared with its
+   * own pods, and a new one with those whose records it will get.
+   */
+  public List<Assessment> ofLimits() {
+    ClusterCapacity replicated = cluster.with(cluster.layout().withReplicas(desiredFactors()));
+    List<ObservedPod> all = context.observed().pods();
+    List<Assessment> racks = new ArrayList<>();
+    for (Rack rack : context.spec().racks()) {
+      if (!isEdited(rack)) {
+        continue;
+      }
+      List<String> own =
+          all.stream().filter(pod -> pod.rack() == rack.id()).map(ObservedPod::name).toList();
+      racks.add(
+          replicated.withLimits(
+              own.isEmpty() ? context.members() : own,
+              node -> node.asSpecified(context.spec(), rack, context.observed().names())));
+    }
+    return racks;
+  }
+
+  /**
+   * Returns the forecast for the factors of the spec. They take effect before the rest of it, so
+   * only the present nodes count. Once one node has a factor, the others must get it, or migrations
+   * stall.
+   */
+  public Assessment ofReplicas() {
+    Layout layout = cluster.layout();
+    List<String> surplus =
+        layout.nodes().stream()
+            .skip(Math.max(1, context.spec().size()))
+            .map(NodeCapacity::pod)
+            .toList();
+    return cluster.with(layout.without(surplus)).withReplicas(desiredFactors());
+  }
+
+  /** Returns the forecast for the pods that the spec adds; empty if it adds none. */
+  public Optional<Assessment> ofScaleUp() {
+    List<String> added =
+        context.observed().names().pods(context.spec()).stream()
+            .filter(pod -> context.topology().forPod(pod).isEmpty())
+            .toList();
+    return added.isEmpty() ? Optional.empty() : Optional.of(cluster.adding(added));
+  }
+
+  /** Returns the node after a start with the spec. One of a removed rack keeps its limits. */
+  public NodeCapacity asSpecified(NodeCapacity node) {
+    return context
+        .pod(node.pod())
+        .flatMap(pod -> context.spec().rack(pod.rack()))
+        .map(rack -> node.asSpecified(context.spec(), rack, context.observed().names()))
+        .orElse(node);
+  }
+
+  private Map<String, Integer> desiredFactors() {
+    return ReplicationFactors.of(context.spec()).byNamespace();
+  }
+
+  /** A limit that was raised by hand must not hold back a change that leaves the servers alone. */
+  private boolean isEdited(Rack rack) {
+    Optional<ClusterSpec> inEffect =
+        context.observed().status().lastValidSpec().map(ClusterSpec::read);
+    if (inEffect.isEmpty() || inEffect.get().rack(rack.id()).isEmpty()) {
+      return true;
+    }
+    ClusterSpec before = inEffect.get();
+    return !ServerConfig.of(before, before.rackOr(rack))
+            .equals(ServerConfig.of(context.spec(), rack))
+        || NodeMemory.limitIn(before) != NodeMemory.limitIn(context.spec());
+  }
+}

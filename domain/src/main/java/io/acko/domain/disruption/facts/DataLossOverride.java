@@ -1,0 +1,119 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterKey;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The namespaces in which the user accepts data loss for one change (ADR 0077).
+ *
+ * <p>The annotation has the form {@code NAMESPACE,NAMESPACE@CHANGE_ID}. The ID is computed from the
+ * resource, so the annotation expires without any write or stored state. There is no wildcard.
+ *
+ * @param value the annotation; empty if it is not set
+ * @param changeId the ID of the current change
+ * @param caches {@code spec.lifecycle.cacheNamespaces}, which are covered in every change
+ */
+public record DataLossOverride(
+    ClusterKey cluster, String value, String changeId, List<String> caches) {
+  /** The annotation that lists the namespaces and the ID of the change. */
+  public static final String ANNOTATION = "acko.io/allow-data-loss";
+
+  private static final String SEPARATOR = "@";
+
+  /** Reads the override of a stored AerospikeCluster. */
+  public static DataLossOverride of(ClusterResource resource) {
+    JsonObject spec = resource.spec().document();
+    String id = changeId(resource.generation(), spec);
+    // A repair or a revert leaves the applied spec as it is, and ends when the cluster is Ready.
+    if (resource.status().appliedSpec().equals(Optional.of(spec))) {
+      id =
+          JsonDigest.of(
+              id
+                  + resource
+                      .status()
+                      .milestones()
+                      .readinessChange()
+                      .map(time -> " " + time)
+                      .orElse(""));
+    }
+    return new DataLossOverride(
+        resource.key(),
+        resource.annotations().getOrDefault(ANNOTATION, ""),
+        id,
+        resource.lifecycle().cacheNamespaces());
+  }
+
+  /**
+   * Identifies a change that is not applied yet. The generation distinguishes a repetition of the
+   * same change; the spec, a template resync or a recreated resource.
+   */
+  public static String changeId(long generation, JsonObject effectiveSpec) {
+    return JsonDigest.of(generation + " " + JsonPrinter.print(effectiveSpec));
+  }
+
+  /** Returns the namespaces in a value of the annotation, regardless of its change ID. */
+  public static List<String> namespacesIn(String value) {
+    return Arrays.stream(value.split(SEPARATOR, -1)[0].split(",", -1))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .toList();
+  }
+
+  /** Returns the annotation of a whole object; empty if it is not set. */
+  public static String valueIn(JsonObject object) {
+    return object.text("metadata", "annotations", ANNOTATION).orElse("");
+  }
+
+  /** Returns the value of the annotation that covers these namespaces in one change. */
+  public static String value(Collection<String> namespaces, String changeId) {
+    return String.join(",", namespaces) + SEPARATOR + changeId;
+  }
+
+  /** Returns whether the current change may lose data of the namespace. */
+  public boolean covers(String namespace) {
+    return caches.contains(namespace) || covered().contains(namespace);
+  }
+
+  /** Returns the namespaces that the annotation names for the current change. */
+  public List<String> covered() {
+    return value.strip().endsWith(SEPARATOR + changeId) ? namespacesIn(value) : List.of();
+  }
+
+  /** Returns the command that adds these namespaces to the override. */
+  private String command(Collection<String> namespaces) {
+    Set<String> all = new TreeSet<>(covered());
+    all.addAll(namespaces);
+    return "kubectl annotate --overwrite -n %s asc %s %s=%s"
+        .formatted(cluster.namespace(), cluster.name(), ANNOTATION, value(all, changeId));
+  }
+
+  /** Returns the message fragment that explains how to accept the loss of these namespaces. */
+  public String hint(Collection<String> namespaces) {
+    String ignored =
+        value.isEmpty() || !covered().isEmpty()
+            ? ""
+            : " (the annotation's current value lacks the ID of this change)";
+    return "to accept the data loss" + ignored + ", run: " + command(namespaces);
+  }
+
+  /** Returns one failure for the namespaces that are not covered, given the risk of each. */
+  public List<String> failures(Map<String, String> risks) {
+    List<String> names = risks.keySet().stream().filter(name -> !covers(name)).toList();
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            names.stream().map(risks::get).collect(Collectors.joining("; ", "", "; "))
+                + hint(names));
+  }
+}

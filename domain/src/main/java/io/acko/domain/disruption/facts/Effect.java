@@ -1,0 +1,116 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.status.DisruptionType;
+import java.util.List;
+
+/**
+ * What a disruption does to the cluster. {@code Invariants} judges only this value, and not why the
+ * pods are stopped.
+ *
+ * @param pods the pods that stop while the others keep running; empty if all stop together
+ * @param endsStall whether the migrations cannot finish without it: see {@link StalledMigrations}
+ */
+public record Effect(List<String> pods, Stops stops, Returns returns, boolean endsStall) {
+  /** No pod stops. */
+  public static final Effect NONE = new Effect(List.of(), Stops.MEMBER, Returns.WITH_VOLUMES);
+
+  /** What the cluster loses when the pods stop. */
+  public enum Stops {
+    /** A server that is part of the cluster. */
+    MEMBER,
+    /** A server or a volume that the cluster does without, but that may hold a last replica. */
+    UNREADY_POD,
+    /** Like {@link #UNREADY_POD}, but its kubelet cannot confirm that the server has ended. */
+    LOST_POD,
+    /** Nothing: there are no records, they stay on their volumes, or the user gives them up. */
+    NOTHING
+  }
+
+  /** Whether the pods return, and with which storage. {@link RestartDataLoss} has the details. */
+  public enum Returns {
+    /** With their volumes, except those that the spec says to empty or to replace. */
+    AS_SPECIFIED,
+    /** With all their volumes, as after an eviction. */
+    WITH_VOLUMES,
+    /** Together and with their PVCs, when the hibernation ends. */
+    ON_RESUME,
+    /** They and their storage are gone. */
+    NEVER
+  }
+
+  /** Creates an effect that ends no stall. */
+  public Effect(List<String> pods, Stops stops, Returns returns) {
+    this(pods, stops, returns, false);
+  }
+
+  /** Returns what the request would do to the cluster as it is now. */
+  public static Effect of(DisruptionRequest request, SafetyContext cluster) {
+    List<String> pods = request.pods();
+    return switch (request.type()) {
+      case DisruptionType.Restart _ ->
+          new Effect(
+              pods,
+              Stops.MEMBER,
+              Returns.AS_SPECIFIED,
+              StalledMigrations.endsWithRestartOf(cluster, pods));
+      case DisruptionType.Repair repair ->
+          new Effect(
+              pods,
+              repair.replacesLostPod() ? Stops.LOST_POD : replaced(request.pod(), cluster),
+              Returns.AS_SPECIFIED);
+      case DisruptionType.ScaleDown _ ->
+          new Effect(pods, removed(request.pod(), cluster), Returns.NEVER);
+      case DisruptionType.Hibernation _ ->
+          new Effect(
+              List.of(),
+              cluster.neverFormed() || cluster.allowsTotalDataLoss() ? Stops.NOTHING : Stops.MEMBER,
+              Returns.ON_RESUME);
+    };
+  }
+
+  private static Stops replaced(String pod, SafetyContext cluster) {
+    SafetyContext others =
+        cluster.with(new Effect(List.of(pod), Stops.UNREADY_POD, Returns.AS_SPECIFIED));
+    PodFacts facts = cluster.facts(pod);
+    boolean unused =
+        cluster.neverFormed()
+            && (facts.data() != PodFacts.Data.UNKNOWN || cluster.allowsTotalDataLoss());
+    boolean harmless =
+        switch (facts.membership()) {
+          case ORPHAN, REFUSED -> true;
+          case NEVER_JOINED, STOPPED ->
+              !cluster.hasLostVolume(pod) && EphemeralStorage.volumesAtRisk(others, pod).isEmpty();
+          case ISOLATED, UNREADY, MEMBER -> false;
+        };
+    return unused || harmless ? Stops.NOTHING : Stops.UNREADY_POD;
+  }
+
+  private static Stops removed(String pod, SafetyContext cluster) {
+    if (cluster.facts(pod).data() == PodFacts.Data.NONE) {
+      return Stops.NOTHING;
+    }
+    return cluster.isServing(pod) ? Stops.MEMBER : Stops.UNREADY_POD;
+  }
+
+  /** Returns whether a broken pod is created again. */
+  public boolean replacesBrokenPod() {
+    return stops != Stops.MEMBER && returns == Returns.AS_SPECIFIED;
+  }
+
+  /** Returns whether the cluster may need it to become stable. */
+  public boolean repairs() {
+    return replacesBrokenPod() || endsStall;
+  }
+
+  /** Returns whether the other nodes have to take over records that they do not miss yet. */
+  public boolean takesCopyAway() {
+    return returns == Returns.NEVER
+        ? stops != Stops.NOTHING
+        : stops == Stops.MEMBER && !pods.isEmpty();
+  }
+
+  /** Returns whether its safety depends on the other nodes. A removal cannot be undone. */
+  public boolean reliesOnCluster() {
+    return stops != Stops.NOTHING || returns == Returns.NEVER;
+  }
+}

@@ -1,0 +1,146 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.capacity.NamespaceLimits;
+import io.acko.domain.capacity.NodeMemory;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.BreachedLimit;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the nodes that reject writes, and says whether the spec gives them room. */
+public final class FullNodes {
+  /** The parts of the spec that decide how much system memory a server has. */
+  private static final List<Function<JsonObject, Optional<JsonValue>>> MEMORY_FIELDS =
+      List.of(
+          spec -> spec.at("podSpec", "aerospikeContainer", "resources"),
+          spec -> spec.at("podSpec", "nodeSelector"),
+          spec -> spec.at("podSpec", "affinity"),
+          spec -> spec.at("aerospikeConfig", "service", "cgroup-mem-tracking"),
+          spec -> spec.get("k8sNodeBlockList"),
+          spec -> spec.get("rackConfig"));
+
+  /** One namespace on one node. */
+  public record Node(String pod, String name, AerospikeNodeInfo info, ObservedNamespace namespace) {
+    ObservedStorageUsage storage() {
+      return namespace.storage();
+    }
+
+    /**
+     * The server updates {@code stop_writes} every 10 s, so the flag may not yet show what the last
+     * migrations added to memory. The forecast covers the storage limits.
+     */
+    boolean isFull() {
+      return namespace.isFull()
+          || storage().indexesPercent() >= 100
+          || storage().memoryHeadroom(info.host().freeMemoryPercent()) < 0;
+    }
+
+    /**
+     * Open blocks may still take client writes, but migrations fill them and then stall (8.1.2).
+     */
+    public String state() {
+      return isOutOfBlocks() && !namespace.stopWrites().is(true)
+          ? " has no free block for migrations"
+          : " is in stop-writes";
+    }
+
+    /** Returns what adds room, as an instruction. */
+    public String remedy() {
+      return BreachedLimit.of(storage(), info.host())
+          .map(BreachedLimit::remedy)
+          .orElseGet(storage()::howToEnlarge);
+    }
+
+    boolean isOutOfBlocks() {
+      return storage().hasAtMostWritableBlocks(0);
+    }
+  }
+
+  private FullNodes() {}
+
+  /** Leaves out a namespace that is being removed, whose last nodes may fill up. */
+  public static List<Node> of(SafetyContext context) {
+    return nodes(context).stream()
+        .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
+        .toList();
+  }
+
+  /** Returns whether the pod is out of free blocks, and its restart gives it more. */
+  static boolean getsFreeBlocks(SafetyContext context, String pod) {
+    return nodes(context).stream()
+        .filter(node -> node.pod().equals(pod) && node.isOutOfBlocks())
+        .anyMatch(node -> addsRoom(context, List.of(node)));
+  }
+
+  private static List<Node> nodes(SafetyContext context) {
+    List<Node> nodes = new ArrayList<>();
+    for (String pod : context.members()) {
+      if (context.node(pod) instanceof Reading.Known(var info)
+          && info.namespaces() instanceof Reading.Known(var all)) {
+        all.forEach((name, namespace) -> nodes.add(new Node(pod, name, info, namespace)));
+      }
+    }
+    return nodes;
+  }
+
+  /** Returns whether a restart with the spec gives a node more room. */
+  public static boolean addsRoom(SafetyContext context) {
+    return addsRoom(context, nodes(context));
+  }
+
+  /** Compares the spec with what the nodes run, so that it also holds for a reverted change. */
+  private static boolean addsRoom(SafetyContext context, List<Node> nodes) {
+    return nodes.stream()
+        .anyMatch(
+            node ->
+                raisesLimits(context, node)
+                    || addsMemory(context, node)
+                    // A server reads the size of an expanded raw device only at startup.
+                    || (node.storage().devices() > 0
+                        && context
+                            .pod(node.pod())
+                            .filter(pod -> context.isRestartRequested(pod))
+                            .isPresent()));
+  }
+
+  /** Smaller storage in memory is a cure for a node that lacks memory. */
+  private static boolean raisesLimits(SafetyContext context, Node node) {
+    NamespaceLimits running = NamespaceLimits.of(node.storage());
+    return context
+        .pod(node.pod())
+        .flatMap(pod -> context.spec().rack(pod.rack()))
+        .map(
+            rack ->
+                NamespaceLimits.blocks(context.spec(), rack, context.observed().names())
+                    .get(node.name()))
+        .map(running::configuredBy)
+        .filter(
+            desired ->
+                running.areRaisedBy(desired)
+                    || (lacksMemory(node) && desired.totalBytes() < running.totalBytes()))
+        .isPresent();
+  }
+
+  private static boolean addsMemory(SafetyContext context, Node node) {
+    JsonObject desired = context.spec().document();
+    JsonObject applied = context.observed().status().appliedSpec().orElse(desired);
+    double limit = NodeMemory.limitIn(ClusterSpec.read(applied));
+    if (limit > 0 && NodeMemory.limitIn(context.spec()) > limit && !node.namespace().isFull()) {
+      return true;
+    }
+    return lacksMemory(node)
+        && MEMORY_FIELDS.stream().anyMatch(one -> !one.apply(applied).equals(one.apply(desired)));
+  }
+
+  private static boolean lacksMemory(Node node) {
+    return node.storage().memoryHeadroom(node.info().host().freeMemoryPercent()) <= 0;
+  }
+}

@@ -1,0 +1,45 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedNamespace;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What the members of a cluster report about their namespaces. */
+public final class NamespaceFacts {
+  private NamespaceFacts() {}
+
+  /** Returns the namespaces that exist on at least one node. */
+  public static Set<String> names(SafetyContext context) {
+    Set<String> names = new TreeSet<>();
+    context
+        .nodes()
+        .forEach(node -> node.namespaces().known().ifPresent(all -> names.addAll(all.keySet())));
+    return names;
+  }
+
+  /** Returns a figure of a namespace from each member that reports it. */
+  public static <T> Stream<T> values(
+      SafetyContext context, String name, Function<ObservedNamespace, Reading<T>> field) {
+    return context.nodes().stream()
+        .flatMap(node -> node.namespaces().known().stream())
+        .flatMap(all -> Optional.ofNullable(all.get(name)).stream())
+        .flatMap(one -> field.apply(one).known().stream());
+  }
+
+  /** Returns the record count of each namespace, summed over the nodes that report it. */
+  public static SortedMap<String, Long> recordCounts(SafetyContext context) {
+    SortedMap<String, Long> records = new TreeMap<>();
+    for (String name : names(context)) {
+      records.put(
+          name,
+          values(context, name, ObservedNamespace::masterObjects).mapToLong(Long::longValue).sum());
+    }
+    return records;
+  }
+}

@@ -1,0 +1,69 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedMembership;
+import io.acko.domain.spec.ClusterSpec;
+
+/**
+ * Detects Aerospike nodes that started while replication factors differed.
+ *
+ * <p>Such a node reports that it is a member but belongs to no cluster. Migrations stay stalled,
+ * even after the factors are equal again, until a member leaves (server 8.1.2). The node owns no
+ * partitions, so restarting it loses no data.
+ *
+ * <p>A node that stalls in a cluster of its own is not an orphan. It has a partition map, so it may
+ * get a write at any time, and it rejoins without a restart: see {@link StalledMigrations}.
+ */
+public final class OrphanNodes {
+
+  private OrphanNodes() {}
+
+  /** Returns whether the pod is an orphan; false if any required value is unknown. */
+  public static boolean isOrphan(ObservedCluster observed, String pod) {
+    return observed
+        .node(pod)
+        .known()
+        .filter(OrphanNodes::hadTimeToJoin)
+        .filter(OrphanNodes::isOrphan)
+        .isPresent();
+  }
+
+  /**
+   * Returns whether the pod runs a node that has no partition map and no records, and cannot join
+   * because the cluster has its maximum size; false if any required value is unknown.
+   */
+  public static boolean isEmptyExcessNode(ObservedCluster observed, String pod) {
+    return observed.node(pod).known().filter(OrphanNodes::holdsNothing).isPresent()
+        && observed.servers().stream()
+                .flatMap(other -> observed.node(other.pod()).known().stream())
+                .filter(other -> other.membership().size().is(ClusterSpec.MAX_SIZE))
+                .count()
+            == ClusterSpec.MAX_SIZE;
+  }
+
+  private static boolean holdsNothing(AerospikeNodeInfo node) {
+    return node.migrations().partitionGeneration().map(generation -> generation < 0).is(true)
+        && node.namespaces()
+            .map(
+                all ->
+                    !all.isEmpty() && all.values().stream().allMatch(one -> one.objects().is(0L)))
+            .is(true);
+  }
+
+  /** Every node reports the values of an orphan for the first seconds after its start. */
+  private static boolean hadTimeToJoin(AerospikeNodeInfo node) {
+    return node.host()
+        .uptime()
+        .map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0)
+        .is(true);
+  }
+
+  private static boolean isOrphan(AerospikeNodeInfo node) {
+    return node.membership().size().is(0)
+        && node.membership().key().is(ObservedMembership.NO_CLUSTER)
+        && node.membership().member().is(true)
+        && node.membership().integrity().is(true)
+        && node.migrations().allowed().is(false);
+  }
+}

@@ -1,0 +1,104 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.disruption.facts.PodFacts.Data;
+import io.acko.domain.disruption.facts.PodFacts.Membership;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Derives the {@link PodFacts} from one observation and the stored history. */
+record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopology topology) {
+  /**
+   * The StatefulSet controller creates a pod right after its PVCs. No pod can start, receive a
+   * partition and be replaced within this time.
+   */
+  private static final Duration CREATED_TOGETHER = Duration.ofSeconds(3);
+
+  PodFacts classify(String pod) {
+    ServerContainerState server =
+        observed.pod(pod).map(ObservedPod::server).orElse(ServerContainerState.ABSENT);
+    Membership membership = membership(pod, server);
+    return new PodFacts(membership, data(pod, server, membership), !topology.isSurplus(pod));
+  }
+
+  private Membership membership(String pod, ServerContainerState server) {
+    if (server.isKnownToBeDown()) {
+      boolean isNew =
+          history.lastStable().filter(stable -> !stable.pods().containsKey(pod)).isPresent();
+      return isNew && server == ServerContainerState.ABSENT
+          ? Membership.NEVER_JOINED
+          : Membership.STOPPED;
+    }
+    if (server == ServerContainerState.RUNNING && OrphanNodes.isEmptyExcessNode(observed, pod)) {
+      return Membership.REFUSED;
+    }
+    if (OrphanNodes.isOrphan(observed, pod)) {
+      return Membership.ORPHAN;
+    }
+    if (SplitBrainNodes.isIsolated(observed, pod)) {
+      return Membership.ISOLATED;
+    }
+    return server.isServing() ? Membership.MEMBER : Membership.UNREADY;
+  }
+
+  private Data data(String pod, ServerContainerState server, Membership membership) {
+    if (membership == Membership.REFUSED
+        || (server == ServerContainerState.ABSENT && hasEmptyVolumes(pod, membership))) {
+      return Data.NONE;
+    }
+    // Clients can reach a server whose probe fails, even before the other nodes have started.
+    return server.isKnownToBeDown() || observed.node(pod).known().isPresent()
+        ? Data.STORED
+        : Data.UNKNOWN;
+  }
+
+  private boolean hasEmptyVolumes(String pod, Membership membership) {
+    // A cluster that was created too large has no stable snapshot.
+    if (membership == Membership.NEVER_JOINED || history.lastStable().isEmpty()) {
+      return !mayHaveHadPredecessor(pod);
+    }
+    // The loss must be recorded, so that the checks wait until the other nodes have noticed it.
+    return history.lostNodes().containsKey(pod)
+        && EphemeralStorage.hasNoPersistentData(observed, topology, pod);
+  }
+
+  /**
+   * A node that joins and leaves during the migrations is in no stable snapshot, but may have
+   * received the only replica of a partition.
+   */
+  private boolean mayHaveHadPredecessor(String pod) {
+    Optional<Instant> created = observed.pod(pod).flatMap(ObservedPod::creationTime);
+    return history
+            .lastStable()
+            .filter(stable -> hasSameKey(stable) || isBefore(created, stable.since()))
+            .isEmpty()
+        && !EphemeralStorage.hasOnlyPvcs(
+            topology,
+            pod,
+            ref -> observed.object(ref).map(pvc -> isUnused(pvc, created)).orElse(true));
+  }
+
+  /** Every node that joins changes the cluster key. */
+  private boolean hasSameKey(StableClusterSnapshot stable) {
+    return stable.pods().keySet().stream()
+        .anyMatch(pod -> observed.clusterKey(pod).is(stable.clusterKey()));
+  }
+
+  private static boolean isUnused(ObservedObject pvc, Optional<Instant> podCreated) {
+    return EphemeralStorage.isUnbound(pvc)
+        || pvc.creationTime()
+            .filter(time -> isBefore(podCreated, time.plus(CREATED_TOGETHER)))
+            .isPresent();
+  }
+
+  private static boolean isBefore(Optional<Instant> time, Instant limit) {
+    return time.filter(limit::isAfter).isPresent();
+  }
+}

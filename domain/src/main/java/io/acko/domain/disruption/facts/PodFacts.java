@@ -1,0 +1,46 @@
+package io.acko.domain.disruption.facts;
+
+/**
+ * What the invariants need to know about one pod. {@link PodClassifier} derives it.
+ *
+ * @param desired false if a scale-down will remove the pod
+ */
+public record PodFacts(Membership membership, Data data, boolean desired) {
+  /** How the pod's server relates to the cluster. The first value that applies is used. */
+  public enum Membership {
+    /** The pod has never started, and was not part of the last stable cluster. */
+    NEVER_JOINED,
+    /** No server runs in the pod, or the pod does not exist. */
+    STOPPED,
+    /** The server is empty, and a cluster of the maximum size does not admit it. */
+    REFUSED,
+    /** The server owns no partitions and cannot join: see {@link OrphanNodes}. */
+    ORPHAN,
+    /** The server reports another cluster than all the others. */
+    ISOLATED,
+    /** The server may be running, but is not known to serve requests. */
+    UNREADY,
+    /** The server serves requests. */
+    MEMBER
+  }
+
+  /** The records that would go with the pod and its volumes. */
+  public enum Data {
+    /** The observation proves that there are none. */
+    NONE,
+    /** Those that its server reports, or that a stopped server has left on its volumes. */
+    STORED,
+    /** The server may be accepting writes, but does not answer the operator. */
+    UNKNOWN
+  }
+
+  /** Returns whether the cluster has not admitted this pod. An earlier one may have joined. */
+  public boolean isNew() {
+    return membership == Membership.NEVER_JOINED || membership == Membership.REFUSED;
+  }
+
+  /** Returns whether a scale-down will remove the pod and lose no data with it. */
+  public boolean isEmptySurplus() {
+    return !desired && data == Data.NONE;
+  }
+}

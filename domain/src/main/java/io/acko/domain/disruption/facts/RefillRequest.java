@@ -1,0 +1,51 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.status.OperationState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the user wants emptied in a restart, whether or not that is safe. */
+public final class RefillRequest {
+  private RefillRequest() {}
+
+  /** Returns whether the spec or an operation asks to refill the pod. */
+  public static boolean isRequestedFor(
+      ClusterSpec spec, Optional<OperationState> operation, ObservedPod pod) {
+    return spec.lifecycle().refillsOnRestart()
+        || (spec.requestsRefill() && isPending(operation, pod));
+  }
+
+  /** Returns whether the operation has yet to restart the pod. */
+  public static boolean isPending(Optional<OperationState> operation, ObservedPod pod) {
+    return operation.filter(run -> run.isPending(pod.name(), pod.uid())).isPresent();
+  }
+
+  /** Returns the namespaces that the user wants emptied when the targets restart. */
+  public static List<String> namespaces(SafetyContext context) {
+    if (context.effect().returns() != Effect.Returns.AS_SPECIFIED) {
+      return List.of();
+    }
+    return context.targets().stream().flatMap(pod -> namespaces(context, pod)).toList();
+  }
+
+  /** Returns the namespaces that the user wants emptied when this pod restarts. */
+  public static Stream<String> namespaces(SafetyContext context, String pod) {
+    return context.pod(pod).stream()
+        .filter(found -> isRequestedFor(context.spec(), context.operatorState().operation(), found))
+        .flatMap(found -> namespaces(context.spec(), context.observed().names(), found).stream())
+        .filter(
+            name -> !NamespacePresence.podsWithNamespace(context, List.of(pod), name).isEmpty());
+  }
+
+  /** Returns the namespaces that a refill of this pod empties. */
+  public static List<String> namespaces(ClusterSpec spec, ObjectNames names, ObservedPod pod) {
+    return spec.rack(pod.rack()).stream()
+        .flatMap(rack -> NamespaceStorage.refilled(spec, rack, names).stream())
+        .toList();
+  }
+}

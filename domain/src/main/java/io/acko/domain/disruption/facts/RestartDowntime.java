@@ -1,0 +1,31 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.status.DisruptionState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes the downtime of restarting a pod that keeps the only replica of records on a PVC. */
+public final class RestartDowntime {
+  private RestartDowntime() {}
+
+  /** Returns a sentence about the namespaces with one replica; empty if there are none on PVCs. */
+  public static Optional<String> describe(ClusterResource resource, DisruptionState state) {
+    List<String> names =
+        state.lastStable().stream()
+            .flatMap(stable -> stable.storage().replicas().entrySet().stream())
+            .filter(namespace -> namespace.getValue() == 1)
+            .map(Map.Entry::getKey)
+            .filter(name -> !DataLossOverride.of(resource).covers(name))
+            .filter(name -> RestartDataLoss.causeInSpec(resource, name).isEmpty())
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "This is downtime, not data loss: namespace "
+                + String.join(", ", names)
+                + " has one replica, so a pod's records are unavailable until it has loaded them"
+                + " from its PVC.");
+  }
+}

@@ -1,0 +1,231 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.storage.LostLocalPvcs;
+import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.PersistedOperatorState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The cluster as the safety checks see it: one observation, the stored history and the facts about
+ * each pod. {@link #with} adds the effect to judge, without classifying the pods again.
+ *
+ * @param ignored pods that never started and are excluded from the checks
+ * @param members the pods that must form one cluster
+ * @param nodes the info responses of the members that responded
+ */
+public record SafetyContext(
+    ObservedCluster observed,
+    PersistedOperatorState operatorState,
+    Instant now,
+    RackTopology topology,
+    PodRevisionComparison revisions,
+    Map<String, PodFacts> pods,
+    Effect effect,
+    Set<String> ignored,
+    List<String> members,
+    List<AerospikeNodeInfo> nodes) {
+
+  /** Classifies the pods of an observation. */
+  public static SafetyContext of(
+      ObservedCluster observed, PersistedOperatorState state, Instant now) {
+    RackTopology topology = RackTopology.of(observed);
+    PodClassifier classifier = new PodClassifier(observed, state.disruption(), topology);
+    Map<String, PodFacts> pods = new TreeMap<>();
+    topology.pods().forEach(pod -> pods.put(pod, classifier.classify(pod)));
+    return new SafetyContext(
+            observed,
+            state,
+            now,
+            topology,
+            PodRevisionComparison.of(observed),
+            pods,
+            Effect.NONE,
+            Set.of(),
+            List.of(),
+            List.of())
+        .with(Effect.NONE);
+  }
+
+  /** Returns the same cluster with an effect to judge. */
+  public SafetyContext with(Effect next) {
+    Set<String> absent = ignorable(next.pods());
+    List<String> expected =
+        topology.pods().stream()
+            .filter(pod -> !absent.contains(pod))
+            .filter(pod -> next.stops() == Effect.Stops.MEMBER || !next.pods().contains(pod))
+            .toList();
+    List<AerospikeNodeInfo> responses =
+        expected.stream().flatMap(pod -> node(pod).known().stream()).toList();
+    return new SafetyContext(
+        observed, operatorState, now, topology, revisions, pods, next, absent, expected, responses);
+  }
+
+  /** Returns the context for the eviction of these members. */
+  public SafetyContext evicting(List<String> evicted) {
+    return with(new Effect(evicted, Effect.Stops.MEMBER, Effect.Returns.WITH_VOLUMES));
+  }
+
+  /** Returns the facts about a pod, also about one that its StatefulSet no longer includes. */
+  public PodFacts facts(String pod) {
+    PodFacts known = pods.get(pod);
+    return known != null
+        ? known
+        : new PodClassifier(observed, operatorState.disruption(), topology).classify(pod);
+  }
+
+  /** Returns the pods that the effect stops. */
+  public List<String> targets() {
+    return effect.pods();
+  }
+
+  /** Returns whether the target is unhealthy, and so is not among the members. */
+  public boolean targetIsDown() {
+    return effect.stops() != Effect.Stops.MEMBER && !targets().isEmpty();
+  }
+
+  /** Returns whether the targets are created again. */
+  public boolean targetsReturn() {
+    return effect.returns() != Effect.Returns.NEVER;
+  }
+
+  /** Returns whether the server of a pod serves requests. */
+  public boolean isServing(String name) {
+    return pod(name).filter(pod -> pod.server().isServing()).isPresent();
+  }
+
+  /**
+   * Returns pods that never started, up to {@code maxIgnorablePods} per rack. Surplus pods without
+   * data are ignored without that limit, or each would block the removal of the others. Pods that
+   * will stay are subject to it, because scale-up comes before scale-down.
+   */
+  private Set<String> ignorable(List<String> targets) {
+    Set<String> ignorable = new TreeSet<>();
+    topology.pods().stream()
+        .filter(pod -> !targets.contains(pod) && facts(pod).isEmptySurplus())
+        .forEach(ignorable::add);
+    for (RackStatefulSet set : topology.statefulSets()) {
+      set.pods().stream()
+          .filter(pod -> !targets.contains(pod) && !facts(pod).isEmptySurplus() && isIgnorable(pod))
+          .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
+          .forEach(ignorable::add);
+    }
+    // These pods hold no data, and cannot exist before an earlier pod is restarted.
+    observed.pods().stream()
+        .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
+        .filter(pod -> !targets.contains(pod) && facts(pod).isNew())
+        .forEach(ignorable::add);
+    return ignorable;
+  }
+
+  /**
+   * Returns whether {@code maxIgnorablePods} can exclude the pod. That never applies to a desired
+   * pod that the operator restarted, or a bad change would spread to the next pod.
+   */
+  public boolean isIgnorable(String name) {
+    return pod(name)
+            .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
+            .isPresent()
+        && !(operatorState.journal().restarts(name) && facts(name).desired())
+        && operatorState
+            .disruption()
+            .refill()
+            .filter(one -> one.isInProgress() && one.pod().equals(name))
+            .isEmpty();
+  }
+
+  /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */
+  public boolean hasLostVolume(String name) {
+    return pod(name).filter(pod -> LostLocalPvcs.block(observed, pod)).isPresent();
+  }
+
+  public Optional<ObservedPod> pod(String name) {
+    return observed.pod(name);
+  }
+
+  /** Returns the targets that exist. */
+  public Stream<ObservedPod> targetPods() {
+    return targets().stream().flatMap(name -> pod(name).stream());
+  }
+
+  /** Returns the UIDs of those of the pods that exist, by name. */
+  public SortedMap<String, Uid> uids(List<String> names) {
+    SortedMap<String, Uid> uids = new TreeMap<>();
+    names.forEach(name -> pod(name).ifPresent(pod -> uids.put(name, pod.uid())));
+    return uids;
+  }
+
+  /** Returns the info response of a pod. */
+  public Reading<AerospikeNodeInfo> node(String pod) {
+    return observed.node(pod);
+  }
+
+  /**
+   * Returns whether the cluster never formed and so has no data. Records on any node disprove that:
+   * the status may have been lost, and clients can write to an incomplete cluster.
+   */
+  public boolean neverFormed() {
+    return operatorState.disruption().lastStable().isEmpty()
+        && observed.resource().status().appliedSpec().isEmpty()
+        && NamespaceFacts.recordCounts(this).values().stream().allMatch(count -> count == 0);
+  }
+
+  /** Returns whether the user accepts data loss in every configured namespace. */
+  public boolean allowsTotalDataLoss() {
+    List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
+    return !names.isEmpty() && names.stream().allMatch(dataLossOverride()::covers);
+  }
+
+  /** Returns the namespaces whose data the targets would lose without the user's consent. */
+  public List<String> unacceptedLosses() {
+    return new ServerConfig(spec().aerospikeConfig())
+        .namespaceNames().stream()
+            .filter(name -> !dataLossOverride().covers(name))
+            .filter(name -> RestartDataLoss.cause(this, name).isPresent())
+            .toList();
+  }
+
+  /** Returns the losses that the user accepts. */
+  public DataLossOverride dataLossOverride() {
+    return DataLossOverride.of(observed.resource());
+  }
+
+  public ClusterSpec spec() {
+    return observed.resource().spec();
+  }
+
+  /**
+   * Returns the acceptable cluster sizes. An unready target may still be a member, for example if
+   * only its probe fails.
+   */
+  public Set<Integer> sizes() {
+    int size = members.size();
+    boolean mayBeIn = targetIsDown() && targets().stream().noneMatch(this::isServing);
+    return mayBeIn ? Set.of(size, size + 1) : Set.of(size);
+  }
+
+  /** Returns whether an on-demand operation requests the restart of this pod UID. */
+  public boolean isRestartRequested(ObservedPod pod) {
+    return operatorState
+        .operation()
+        .filter(run -> run.isPending(pod.name(), pod.uid()))
+        .isPresent();
+  }
+}

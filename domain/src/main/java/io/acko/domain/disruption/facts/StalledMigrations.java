@@ -1,0 +1,92 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.MigrationStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Detects migrations that cannot finish by themselves, so that waiting for a stable cluster would
+ * block the cure. Server 8.1.2 has two causes:
+ *
+ * <ul>
+ *   <li>Nodes that met with different replication factors keep their old cluster keys and partition
+ *       maps until the membership changes. Making the factors equal does not help, and {@code
+ *       recluster} is rejected.
+ *   <li>A node without free blocks acknowledges no migrated records until it restarts with more.
+ * </ul>
+ */
+public final class StalledMigrations {
+  /**
+   * After each cluster change every cluster looks stalled for milliseconds, or seconds on a slow
+   * host.
+   */
+  public static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
+
+  /** Explains a stall that follows different replication factors. */
+  public static final String MESSAGE =
+      "no Aerospike node allows migrations. If this lasts for two minutes, the nodes "
+          + "met with different replication factors, and the operator makes them rejoin";
+
+  /** How long the partitions that remain for a full node must stay the same. */
+  private static final Duration NO_PROGRESS = Duration.ofSeconds(30);
+
+  private StalledMigrations() {}
+
+  /** Returns whether every member serves, and only the restart of these pods can end a stall. */
+  static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
+    return awaitsFreeBlocks(context, pods)
+        && context.members().stream()
+            .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent());
+  }
+
+  /** The pods may hold the only replica of some records, so all data has to be on PVCs. */
+  private static boolean awaitsFreeBlocks(SafetyContext context, List<String> pods) {
+    long remaining =
+        context.nodes().stream()
+            .mapToLong(node -> node.migrations().partitionsRemaining().known().orElse(0L))
+            .sum();
+    Optional<MigrationStatus> stored = context.observed().resource().status().migration();
+    return remaining > 0
+        && stored
+            .filter(before -> before.remainingPartitions() == remaining)
+            .filter(before -> !before.lastChecked().plus(NO_PROGRESS).isAfter(context.now()))
+            .isPresent()
+        && context.nodes().stream().allMatch(StalledMigrations::hasRebalanced)
+        && pods.stream().allMatch(pod -> FullNodes.getsFreeBlocks(context, pod))
+        && RestartDataLoss.namespaces(context).isEmpty();
+  }
+
+  /**
+   * Returns whether all serving nodes have met and none allows migrations, which may be temporary.
+   * Their cluster keys differ if they met after a network partition.
+   */
+  public static boolean isStalled(ObservedCluster observed) {
+    List<AerospikeEndpoint> servers = observed.servers();
+    return servers.size() > 1
+        && servers.stream()
+            .allMatch(
+                server ->
+                    observed
+                        .node(server.pod())
+                        .map(node -> isStalled(node, servers.size()))
+                        .is(true));
+  }
+
+  private static boolean isStalled(AerospikeNodeInfo node, int size) {
+    return node.migrations().allowed().is(false)
+        && node.membership().member().is(true)
+        && node.namespaces()
+            .map(all -> all.values().stream().anyMatch(one -> one.clusterSize().is(size)))
+            .is(true);
+  }
+
+  private static boolean hasRebalanced(AerospikeNodeInfo node) {
+    return node.migrations().allowed().is(true)
+        && node.migrations().partitionGeneration().map(generation -> generation >= 0).is(true);
+  }
+}

@@ -1,0 +1,122 @@
+package io.acko.domain.disruption.tracking;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.HibernationProgress;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Disruption.Stage;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Journal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Derives the progress of a recorded disruption from the observed state, not from stored intent.
+ */
+public final class DisruptionProgress {
+  private DisruptionProgress() {}
+
+  /** Returns the journal with the stage that the observation shows for each pod. */
+  static Journal update(Journal journal, ObservedCluster observed) {
+    List<Disruption> entries =
+        journal.entries().stream().flatMap(entry -> update(entry, observed)).toList();
+    // Only the last stop of each pod is kept, so that repeated repairs do not grow the status.
+    Set<String> stoppedLater = new TreeSet<>();
+    List<Disruption> kept = new ArrayList<>();
+    for (Disruption entry : entries.reversed()) {
+      if (entry.stage() != Stage.STARTED) {
+        kept.add(entry);
+      } else if (entry.isScaleDown()) {
+        if (kept.stream().noneMatch(entry::hasSameTargetAs)) {
+          kept.add(entry);
+        }
+        stoppedLater.addAll(entry.pods().keySet());
+      } else if (!HibernationProgress.hasStarted(observed)) {
+        entry.limitedTo(pod -> !stoppedLater.contains(pod)).ifPresent(kept::add);
+        stoppedLater.addAll(entry.pods().keySet());
+      }
+    }
+    return new Journal(kept.reversed());
+  }
+
+  /**
+   * Splits a batch that has started in part, so that the rest is fenced. So is an entry that no
+   * longer looks started: either observation may have come from a lagging API server.
+   */
+  private static Stream<Disruption> update(Disruption entry, ObservedCluster observed) {
+    Disruption unstarted =
+        entry.stage() == Stage.STARTED ? entry.withStage(Stage.CANCELLED) : entry;
+    if (!hasStarted(entry, observed)) {
+      return Stream.of(unstarted);
+    }
+    Disruption started = entry.started();
+    Predicate<String> remains =
+        pod -> remainingTargets(entry, observed).contains(new ObjectRef(ObjectKind.POD, pod));
+    return entry.isScaleDown()
+        ? Stream.of(started)
+        : Stream.concat(
+            started.limitedTo(remains.negate()).stream(), unstarted.limitedTo(remains).stream());
+  }
+
+  /** Cancels the recorded disruption, and keeps only the cancelled ones that need a fence. */
+  public static Journal cancelRecorded(Journal journal, ObservedCluster observed) {
+    return journal
+        .withRecordedCancelled()
+        .without(
+            entry ->
+                entry.stage() == Stage.CANCELLED && remainingTargets(entry, observed).isEmpty());
+  }
+
+  /** Returns whether one of its pods is gone or terminating, regardless of who deleted it. */
+  public static boolean hasStarted(Disruption disruption, ObservedCluster observed) {
+    return switch (disruption.type()) {
+      case DisruptionType.ScaleDown(String set, int replicas, var _) ->
+          RackTopology.of(observed).isScaledBelow(set, replicas);
+      case DisruptionType.Hibernation _ ->
+          false; // Once it starts, the hibernation state replaces this record.
+      case DisruptionType.Restart _, DisruptionType.Repair _ ->
+          !disruption.pods().entrySet().stream()
+              .allMatch(pod -> isUntouched(disruption, observed, pod.getKey(), pod.getValue()));
+    };
+  }
+
+  /** Returns the objects that the disruption has yet to write to. */
+  public static List<ObjectRef> remainingTargets(Disruption disruption, ObservedCluster observed) {
+    return switch (disruption.type()) {
+      case DisruptionType.ScaleDown(String set, var _, var _) ->
+          hasStarted(disruption, observed)
+              ? List.of()
+              : List.of(new ObjectRef(ObjectKind.STATEFUL_SET, set));
+      case DisruptionType.Hibernation _ ->
+          RackTopology.of(observed).statefulSets().stream()
+              .filter(set -> set.replicas() > 0)
+              .map(set -> set.object().ref())
+              .toList();
+      case DisruptionType.Restart _, DisruptionType.Repair _ ->
+          disruption.pods().entrySet().stream()
+              .filter(pod -> isUntouched(disruption, observed, pod.getKey(), pod.getValue()))
+              .map(pod -> new ObjectRef(ObjectKind.POD, pod.getKey()))
+              .toList();
+    };
+  }
+
+  /** A pod on a lost Kubernetes node stays terminating until it is force-deleted. */
+  private static boolean isUntouched(
+      Disruption disruption, ObservedCluster observed, String name, Uid uid) {
+    return observed.pods().stream()
+        .anyMatch(
+            pod ->
+                pod.name().equals(name)
+                    && pod.uid().equals(uid)
+                    && !(disruption.type().replacesLostPod()
+                        ? pod.forceDeleted()
+                        : pod.terminating()));
+  }
+}

@@ -1,0 +1,88 @@
+package io.acko.domain.disruption.tracking;
+
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.IncompleteReplicas;
+import io.acko.domain.disruption.checks.IneffectiveRestarts;
+import io.acko.domain.disruption.checks.NodeLossChecks;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.Journal;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Updates the {@link DisruptionState} from each observation of the cluster. */
+public final class DisruptionStateTracker {
+  private DisruptionStateTracker() {}
+
+  /** Returns the stored state, updated with what this observation shows. */
+  public static PersistedOperatorState update(ObservedCluster observed, Instant time) {
+    PersistedOperatorState stored = observed.resource().status().operatorState();
+    SafetyContext context =
+        SafetyContext.of(
+            observed,
+            stored.withJournal(journal -> DisruptionProgress.update(journal, observed)),
+            time.truncatedTo(ChronoUnit.MILLIS));
+    PersistedOperatorState updated =
+        stored
+            .withDisruption(state -> IneffectiveRestarts.track(state, context))
+            .withDisruption(state -> RefillTracker.track(state, context))
+            .withJournal(_ -> context.operatorState().journal())
+            .withDisruption(state -> IncompleteReplicas.track(state, context))
+            .withDisruption(state -> trackMembership(state, context))
+            .withDisruption(state -> expireRollback(state, context));
+    return updated
+        .withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()))
+        .withSizeIncreaseTime(SizeFlapping.track(context, updated));
+  }
+
+  private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {
+    Optional<String> stableKey = DisruptionGuard.stableKey(context);
+    if (stableKey.isPresent()) {
+      // A scale-down stays until ScaleDownVerificationPolicy has compared the record counts.
+      Journal open =
+          state
+              .journal()
+              .without(entry -> entry.stage() == Disruption.Stage.STARTED && !entry.isScaleDown());
+      return RefillTracker.complete(
+          state.withJournal(open).withStable(snapshot(state, context, stableKey.get())));
+    }
+    // Hibernated nodes are not lost: they return with their data.
+    return context.operatorState().hibernation().isPresent()
+        ? state
+        : state.withLostNodes(NodeLossChecks.lostNodes(context));
+  }
+
+  private static StableClusterSnapshot snapshot(
+      DisruptionState state, SafetyContext context, String key) {
+    SortedMap<String, Uid> pods = context.uids(context.members());
+    StableClusterSnapshot seen = new StableClusterSnapshot(key, pods, context.now());
+    return state
+        .lastStable()
+        .filter(seen::isSameAs)
+        // A time in the future means that the clock was set back. Start again from now.
+        .filter(stable -> !stable.since().isAfter(context.now()))
+        .orElse(seen)
+        .withStorage(DataLossDetector.snapshot(context));
+  }
+
+  /** A rollback is kept until the spec has changed and the StatefulSet has its pod back. */
+  private static DisruptionState expireRollback(DisruptionState state, SafetyContext context) {
+    long generation = context.observed().resource().generation();
+    return state.withScaleDownRollback(
+        state
+            .scaleDownRollback()
+            .filter(
+                rollback ->
+                    rollback.generation() == generation
+                        || context
+                            .topology()
+                            .isScaledBelow(rollback.statefulSet(), rollback.replicas())));
+  }
+}

@@ -1,0 +1,192 @@
+package io.acko.domain.disruption.tracking;
+
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Refill;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Follows a refill from the deletion of its pod until it is completed or abandoned (ADR 0073). */
+public final class RefillTracker {
+  /**
+   * A restart with refill is recorded again if it has not started by then, so that its age shows
+   * how long the cluster may have been unobserved.
+   */
+  public static final Duration MAX_RECORD_AGE = Duration.ofMinutes(1);
+
+  /** An uptime is rounded down, and was read some seconds before it is evaluated. */
+  private static final Duration UPTIME_TOLERANCE = Duration.ofSeconds(5);
+
+  private RefillTracker() {}
+
+  /** Must run before the last stable snapshot and the journal are updated. */
+  static DisruptionState track(DisruptionState state, SafetyContext context) {
+    return state.journal().entries().reversed().stream()
+        .filter(restart -> restart.stage() != Disruption.Stage.STARTED)
+        .filter(restart -> DisruptionProgress.hasStarted(restart, context.observed()))
+        .flatMap(restart -> start(restart, state, context).stream())
+        .findFirst()
+        .filter(
+            started ->
+                state
+                    .refill()
+                    .filter(known -> known.previous().equals(started.previous()))
+                    .isEmpty())
+        .or(state::refill)
+        .map(refill -> state.withRefill(advance(refill, state, context)))
+        .orElse(state);
+  }
+
+  /** Ends the refill in a cluster that is stable. */
+  static DisruptionState complete(DisruptionState state) {
+    return state
+        .refill()
+        .filter(Refill::isInProgress)
+        .map(
+            refill ->
+                refill.isUndecided()
+                    ? refill.abandoned("the pod was removed")
+                    : refill.withStage(Refill.Stage.COMPLETED))
+        .map(state::withRefill)
+        .orElse(state);
+  }
+
+  private static Optional<Refill> start(
+      Disruption restart, DisruptionState state, SafetyContext context) {
+    return restart
+        .refill()
+        .filter(_ -> !restart.pods().isEmpty())
+        .map(
+            plan -> {
+              Map.Entry<String, Uid> pod = restart.pods().firstEntry();
+              SortedMap<String, Uid> peers = new TreeMap<>();
+              state
+                  .lastStable()
+                  .filter(stable -> stable.clusterKey().equals(restart.clusterKey()))
+                  .ifPresent(stable -> peers.putAll(stable.pods()));
+              peers.remove(pod.getKey());
+              Refill refill =
+                  new Refill(
+                      pod.getKey(),
+                      pod.getValue(),
+                      Optional.empty(),
+                      peers,
+                      plan,
+                      restart.startTime(),
+                      Refill.Stage.PENDING,
+                      "");
+              if (restart.stage() == Disruption.Stage.CANCELLED) {
+                return refill.abandoned("the pod was deleted after its restart was cancelled");
+              }
+              if (peers.isEmpty() || plan.namespaces().isEmpty()) {
+                return refill.abandoned(
+                    "the other nodes could not hold all replicas of its records, which needs more pods"
+                        + " than replicas, each with room and complete data");
+              }
+              // Meanwhile the node may have been isolated and accepted writes that only it has.
+              return context.now().isAfter(restart.startTime().plus(StartupFiles.REFILL_TIMEOUT))
+                  ? refill.abandoned("the operator did not observe the restart in time")
+                  : refill;
+            });
+  }
+
+  private static Refill advance(Refill stored, DisruptionState state, SafetyContext context) {
+    Optional<ObservedPod> pod = context.pod(stored.pod());
+    // The init container decides, and may have done so before the authorization was withdrawn.
+    if ((stored.isUndecided() || stored.stage() == Refill.Stage.ABANDONED)
+        && pod.filter(one -> stored.isFor(one.uid()))
+            .flatMap(ObservedPod::refill)
+            .filter(ObservedRefill::isEmptied)
+            .isPresent()) {
+      return stored.withStage(Refill.Stage.REFILLING);
+    }
+    if (!stored.isUndecided()) {
+      return stored;
+    }
+    Optional<ObservedPod> living =
+        pod.filter(one -> !one.terminating() && !one.uid().equals(stored.previous()));
+    Optional<Uid> uid = living.map(ObservedPod::uid);
+    if (stored.replacement().isPresent()
+        && !stored.replacement().equals(uid)
+        && !isRepaired(stored, state)) {
+      return stored.abandoned("the new pod was deleted");
+    }
+    Refill refill = stored.replacement().equals(uid) ? stored : stored.withReplacement(uid);
+    return living
+        .flatMap(RefillTracker::whyKept)
+        .or(() -> blocker(refill, context))
+        .map(refill::abandoned)
+        .orElseGet(
+            () ->
+                living.flatMap(ObservedPod::refill).filter(ObservedRefill::isAuthorized).isPresent()
+                    ? refill.withStage(Refill.Stage.AUTHORIZED)
+                    : refill);
+  }
+
+  /** The operator replaces a pod that has not started yet if the spec changes again. */
+  private static boolean isRepaired(Refill refill, DisruptionState state) {
+    return state.journal().active().stream()
+        .filter(entry -> entry.type() instanceof DisruptionType.Repair)
+        .anyMatch(repair -> repair.pods().values().stream().anyMatch(refill::isFor));
+  }
+
+  private static Optional<String> whyKept(ObservedPod pod) {
+    return pod.refill()
+        .map(
+            container -> container.report().map(why -> why.isBlank() ? "the pod has started" : why))
+        .orElse(Optional.of("the new pod has no init container " + ObjectNames.REFILL_CONTAINER));
+  }
+
+  /** A node that does not respond is no obstacle. It only delays the authorization. */
+  private static Optional<String> blocker(Refill refill, SafetyContext context) {
+    if (!context.spec().requestsRefill()) {
+      return Optional.of("the spec no longer requests it");
+    }
+    if (context.now().isBefore(refill.startTime())) {
+      return Optional.of("the operator's clock was set back");
+    }
+    // A query that has timed out makes the other uptimes too old.
+    boolean timely =
+        refill.peers().keySet().stream().allMatch(name -> context.node(name).known().isPresent());
+    Duration elapsed = Duration.between(refill.startTime(), context.now()).minus(UPTIME_TOLERANCE);
+    for (Map.Entry<String, Uid> peer : refill.peers().entrySet()) {
+      String name = peer.getKey();
+      Reading<AerospikeNodeInfo> node = context.node(name);
+      if (context
+          .pod(name)
+          .filter(pod -> pod.server() == ServerContainerState.UNKNOWN)
+          .isPresent()) {
+        return Optional.of("Kubernetes does not know whether " + name + " still runs");
+      }
+      if (context
+              .pod(name)
+              .filter(pod -> pod.uid().equals(peer.getValue()) && pod.isServerStarted())
+              .isEmpty()
+          || (timely
+              && node.flatMap(one -> one.host().uptime())
+                  .map(uptime -> uptime.compareTo(elapsed) < 0)
+                  .is(true))) {
+        return Optional.of(name + " has stopped or restarted");
+      }
+      if (node.flatMap(one -> one.membership().size())
+          .map(size -> size < refill.peers().size())
+          .is(true)) {
+        return Optional.of("another Aerospike node has left the cluster");
+      }
+    }
+    return Optional.empty();
+  }
+}

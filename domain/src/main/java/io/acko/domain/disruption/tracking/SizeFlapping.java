@@ -1,0 +1,58 @@
+package io.acko.domain.disruption.tracking;
+
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Recognizes a scale-down that follows a scale-up closely, as when an autoscaler and a GitOps tool
+ * both set the size. Only such a scale-down waits for the scale-down delay (ADR 0079).
+ */
+public final class SizeFlapping {
+  /** Longer than the sync periods of autoscalers and GitOps tools. */
+  private static final Duration WINDOW = Duration.ofMinutes(10);
+
+  private SizeFlapping() {}
+
+  /**
+   * Returns when the size was last raised. A removal that has started since then shows that the
+   * smaller size has stayed, so the following removals do not wait again.
+   */
+  static Optional<Instant> track(SafetyContext context, PersistedOperatorState state) {
+    if (isRaised(context.observed().resource())) {
+      return Optional.of(context.now());
+    }
+    return state
+        .sizeIncreaseTime()
+        .filter(
+            raised ->
+                state
+                    .journal()
+                    .scaleDown()
+                    .filter(removal -> !removal.startTime().isBefore(raised))
+                    .isEmpty());
+  }
+
+  /** Only a new generation counts, or a spec that is not applied would cause a write each time. */
+  private static boolean isRaised(ClusterResource resource) {
+    return resource.generation() != resource.status().observedGeneration()
+        && resource
+            .status()
+            .lastValidSpec()
+            .filter(before -> ClusterSpec.read(before).size() < resource.spec().size())
+            .isPresent();
+  }
+
+  /** Returns whether the size was raised a short time ago. */
+  public static boolean isPossible(SafetyContext context) {
+    return context
+        .operatorState()
+        .sizeIncreaseTime()
+        .filter(raised -> context.now().isBefore(raised.plus(WINDOW)))
+        .isPresent();
+  }
+}

@@ -1,0 +1,185 @@
+package io.acko.domain.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.CapacitySetting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every limit against every kind of change, on three nodes with two replicas. */
+class ForecastTest {
+  private static final String NAME = "test";
+  private static final String SET = "s";
+  private static final long GIB = 1L << 30;
+  private static final List<String> PODS = List.of("a", "b", "c");
+  private static final List<String> LAST = List.of("c");
+
+  /** Each node holds two thirds: 20 GiB of data, 2 GiB of indexes and 20 million records. */
+  private static final double DATA = 30.0 * GIB;
+
+  private static final double INDEXES = 3.0 * GIB;
+  private static final double RECORDS = 30e6;
+
+  /** A limit as a multiple of the present usage. The changes raise the usage to 1.5 times. */
+  private static final double TIGHT = 1.45;
+
+  private static final double WIDE = 1.6;
+
+  private enum Kind {
+    RESTART_OR_DRAIN,
+    COLD_START,
+    SCALE_DOWN,
+    SCALE_UP,
+    HIGHER_FACTOR,
+    LOWER_LIMIT,
+    RESTORE
+  }
+
+  static Stream<Arguments> table() {
+    return Stream.of(Limit.values())
+        .flatMap(limit -> Stream.of(Kind.values()).map(kind -> Arguments.of(limit, kind)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("table")
+  void reportsALimitOnlyIfTheChangeReachesIt(Limit limit, Kind kind) {
+    Assessment tight = assess(limit, TIGHT, kind);
+
+    assertThat(assess(limit, WIDE, kind).breaches()).isEmpty();
+    assertThat(tight.breaches().stream().map(Usage::limit).distinct().toList())
+        .isEqualTo(applies(limit, kind) ? List.of(limit) : List.of());
+    assertThat(tight.remedies().isEmpty()).isEqualTo(!applies(limit, kind));
+  }
+
+  private static boolean applies(Limit limit, Kind kind) {
+    return switch (limit) {
+      case EVICTION_CUTOFF -> kind == Kind.COLD_START || kind == Kind.SCALE_UP;
+      // No statistic gives the set of a deleted record.
+      case SET_RECORDS, SET_BYTES -> kind != Kind.SCALE_UP && kind != Kind.COLD_START;
+      default -> kind != Kind.SCALE_UP;
+    };
+  }
+
+  @Test
+  void advisesTheSmallestChangesThatAreEnough() {
+    Assessment away = assess(Limit.USED, 1.3, Kind.RESTART_OR_DRAIN);
+
+    assertThat(away.breaches().getFirst().percent()).isEqualTo(31);
+    assertThat(away.remedies())
+        .containsExactly("raise spec.size to 4", "set stop-writes-used-pct to 32");
+  }
+
+  @Test
+  void advisesNoHigherLimitIfTheBlocksRunOutFirst() {
+    Assessment away = cluster(Limit.USED, 3.5).grownBy(3.4).whileAway(LAST);
+
+    assertThat(away.remedies()).containsExactly("raise spec.size to 5");
+  }
+
+  @Test
+  void advisesNoResetOfTheCutoffIfTheEvictedRecordsWouldNotFit() {
+    ClusterCapacity cluster = cluster(Limit.EVICTION_CUTOFF, TIGHT);
+    Assessment start =
+        cluster.starting(
+            LAST,
+            node ->
+                node.withStorage(NAME, one -> new NodeStorage(one.limits(), 0, 0, 3 * DATA))
+                    .restarted(List.of()));
+
+    assertThat(start.advice()).doesNotContain("eviction-reset");
+    assertThat(assess(Limit.EVICTION_CUTOFF, TIGHT, Kind.COLD_START).advice())
+        .contains("eviction-reset");
+  }
+
+  @Test
+  void changeThatAddsRoomPassesAlthoughTheLimitStaysExceeded() {
+    ClusterCapacity full = cluster(Limit.USED, 0.5);
+
+    assertThat(full.adding(List.of("d")).breaches()).isEmpty();
+    assertThat(full.withLimits(PODS, node -> node(node.pod(), Limit.USED, 0.6)).breaches())
+        .isEmpty();
+    assertThat(full.withReplicas(Map.of(NAME, 1)).breaches()).isEmpty();
+  }
+
+  private static Assessment assess(Limit limit, double room, Kind kind) {
+    ClusterCapacity cluster = cluster(limit, room);
+    return switch (kind) {
+      case RESTART_OR_DRAIN -> cluster.whileAway(LAST);
+      case COLD_START -> cluster.starting(LAST, node -> node.restarted(List.of()));
+      case SCALE_DOWN -> cluster.removing(LAST);
+      case SCALE_UP -> cluster.adding(List.of("d"));
+      case HIGHER_FACTOR -> cluster.withReplicas(Map.of(NAME, 3));
+      case LOWER_LIMIT -> cluster.withLimits(PODS, node -> node(node.pod(), limit, room - 0.5));
+      case RESTORE -> cluster.restoring(NAME, cluster.loads().get(NAME).times(1.5));
+    };
+  }
+
+  private static ClusterCapacity cluster(Limit limit, double room) {
+    boolean hasCutoff = limit == Limit.EVICTION_CUTOFF && room < WIDE;
+    Load load =
+        new Load(
+            RECORDS,
+            DATA,
+            INDEXES,
+            Map.of(SET, new Load.OfSet(RECORDS, DATA)),
+            true,
+            hasCutoff ? Optional.of(Clusters.NOON) : Optional.empty());
+    return new ClusterCapacity(
+        Map.of(NAME, load),
+        new Layout(PODS.stream().map(pod -> node(pod, limit, room)).toList(), Map.of(NAME, 2)));
+  }
+
+  /**
+   * Returns a node that has only this limit. Its disk has half as many dead records as live ones.
+   */
+  private static NodeCapacity node(String pod, Limit limit, double room) {
+    long percent = Math.round(20 * room);
+    long data = percent * GIB;
+    long indexes = data / 10;
+    Map<CapacitySetting, Long> settings =
+        switch (limit) {
+          case EVICT_USED -> Map.of(CapacitySetting.EVICT_USED, percent);
+          case EVICT_INDEXES ->
+              Map.of(
+                  CapacitySetting.EVICT_INDEXES_MEMORY,
+                  percent,
+                  CapacitySetting.INDEXES_MEMORY_BUDGET,
+                  10 * GIB);
+          case USED -> Map.of(CapacitySetting.USED_LIMIT, percent);
+          case AVAILABLE -> Map.of(CapacitySetting.AVAILABLE_LIMIT, 100 - percent);
+          case INDEXES -> Map.of(CapacitySetting.INDEXES_MEMORY_BUDGET, indexes);
+          case SYSTEM_MEMORY -> Map.of(CapacitySetting.SYSTEM_MEMORY_LIMIT, percent);
+          case EVICTION_CUTOFF, FREE_BLOCKS, SET_RECORDS, SET_BYTES, POD_MEMORY -> Map.of();
+        };
+    NamespaceLimits.Quota quota =
+        new NamespaceLimits.Quota(
+            limit == Limit.SET_RECORDS ? percent * 1_000_000 : 0,
+            limit == Limit.SET_BYTES ? data : 0);
+    NamespaceLimits limits =
+        new NamespaceLimits(
+                NamespaceLimits.Medium.FILES,
+                1,
+                limit == Limit.FREE_BLOCKS ? data : 100 * GIB,
+                false,
+                settings,
+                Map.of(SET, quota))
+            .with(CapacitySetting.NSUP_PERIOD, 120);
+    NodeMemory memory =
+        new NodeMemory(
+            10.0 * GIB, 0, limit == Limit.POD_MEMORY ? indexes + 300 * Usage.MEBIBYTE : 0);
+    return new NodeCapacity(
+        pod,
+        new Reading.Known<>(pod),
+        Map.of(NAME, new NodeStorage(limits, 0, DATA / 3, DATA / 3)),
+        memory,
+        false);
+  }
+}
