@@ -21,7 +21,8 @@ public sealed interface Copies {
   /**
    * The result of counting.
    *
-   * @param soleHolders the pods that have the only complete copy of some partition
+   * @param soleHolders the pods that have the only complete copy of some partition, or may have the
+   *     only copy of a write because they still migrate
    */
   record Counted(int complete, Medium medium, List<String> soleHolders) implements Copies {
     public Counted {

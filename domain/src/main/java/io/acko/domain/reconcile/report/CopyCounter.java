@@ -80,6 +80,7 @@ final class CopyCounter {
     }
     SortedMap<String, BigInteger> maps = new TreeMap<>();
     List<ObservedStorageUsage> storage = new ArrayList<>();
+    Set<String> migrating = new TreeSet<>();
     for (Map.Entry<String, AerospikeNodeInfo> server : servers.entrySet()) {
       ObservedNamespace reported =
           server.getValue().namespaces().known().orElseThrow().get(namespace);
@@ -92,11 +93,15 @@ final class CopyCounter {
       }
       maps.put(server.getKey(), held.get());
       storage.add(reported.storage());
+      if (!reported.partitions().migrating().is(0L)) {
+        migrating.add(server.getKey());
+      }
     }
-    return count(maps, medium(namespace, storage));
+    return count(maps, migrating, medium(namespace, storage));
   }
 
-  private static Copies count(SortedMap<String, BigInteger> maps, Copies.Medium medium) {
+  private static Copies count(
+      SortedMap<String, BigInteger> maps, Set<String> migrating, Copies.Medium medium) {
     // Element n has a bit for each partition with more than n copies.
     BigInteger[] moreThan = new BigInteger[maps.size() + 1];
     Arrays.fill(moreThan, BigInteger.ZERO);
@@ -110,13 +115,20 @@ final class CopyCounter {
     if (all.signum() == 0) {
       return new Copies.Unknown("no server reports a partition");
     }
+    int complete = (int) Stream.of(moreThan).filter(all::equals).count();
+    if (complete > 1) {
+      return new Copies.Counted(complete, medium, List.of());
+    }
+    // After a split that was not observed, a migrating server may have writes that its map omits.
     List<String> soleHolders =
         maps.entrySet().stream()
-            .filter(map -> map.getValue().andNot(moreThan[1]).signum() != 0)
+            .filter(
+                map ->
+                    migrating.contains(map.getKey())
+                        || map.getValue().andNot(moreThan[1]).signum() != 0)
             .map(Map.Entry::getKey)
             .toList();
-    return new Copies.Counted(
-        (int) Stream.of(moreThan).filter(all::equals).count(), medium, soleHolders);
+    return new Copies.Counted(complete, medium, soleHolders);
   }
 
   /** Returns why the maps are not those of all members of one cluster. */
@@ -153,8 +165,14 @@ final class CopyCounter {
     }
     boolean migrating =
         !servers.values().stream().allMatch(node -> node.migrations().partitionsRemaining().is(0L));
-    if (migrating && lost.stream().anyMatch(pod -> hasRejoinedWithoutRestart(pod, stable))) {
-      return Optional.of("a node that was out of contact may have unmerged writes");
+    // The nodes of a split stay ready and respond, so they are not listed as lost.
+    boolean formedAgain =
+        lost.isEmpty()
+            && servers.keySet().equals(stable.pods().keySet())
+            && !observed.clusterKey(servers.firstKey()).is(stable.clusterKey());
+    if (migrating
+        && (formedAgain || lost.stream().anyMatch(pod -> hasRejoinedWithoutRestart(pod, stable)))) {
+      return Optional.of("the nodes may have unmerged writes");
     }
     return Optional.empty();
   }

@@ -22,6 +22,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Copies;
 import java.io.PrintWriter;
@@ -174,7 +175,7 @@ class OnCallTest {
         .mesh()
         .cutOff(
             cluster.env.aerospike().server(cluster.pod()).orElseThrow(),
-            cluster.env.engine().now().plus(Duration.ofHours(1)).toEpochMilli());
+            cluster.env.engine().now().plus(A_WHILE).plusSeconds(10).toEpochMilli());
     cluster.run();
 
     assertThat(cluster.head())
@@ -182,6 +183,12 @@ class OnCallTest {
             POD + " is not in one Aerospike cluster",
             "the cluster is split; do not stop any pod",
             "check the network");
+
+    cluster
+        .env
+        .engine()
+        .runUntil(() -> cluster.status().problem(Category.MEMBER).isEmpty(), A_WHILE);
+    assertThat(cluster.head()).contains("unmerged writes; do not stop any pod");
   }
 
   @ParameterizedTest
