@@ -15,7 +15,7 @@ import io.acko.application.reconcile.FakeCommander;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestPod;
 import io.acko.domain.aerospike.diff.ChangeImpact;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;

@@ -2,7 +2,6 @@ package io.acko.application.port.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
@@ -16,6 +15,7 @@ import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoErrorCode;
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;

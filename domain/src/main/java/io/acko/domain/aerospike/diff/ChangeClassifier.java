@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.diff;
 
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterFlag;
 import io.acko.domain.aerospike.parameter.ParameterTable;

@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.diff;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import java.util.ArrayList;
 import java.util.Comparator;

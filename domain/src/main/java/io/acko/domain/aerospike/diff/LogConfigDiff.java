@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfItem;
 import io.acko.domain.aerospike.conffile.ConfSetting;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.LogLevelValueType;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import java.util.ArrayList;

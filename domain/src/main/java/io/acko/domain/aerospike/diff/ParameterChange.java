@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.diff;
 
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.info;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import java.math.BigInteger;
 import java.util.Base64;

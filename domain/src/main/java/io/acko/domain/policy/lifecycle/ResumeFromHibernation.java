@@ -1,8 +1,8 @@
 package io.acko.domain.policy.lifecycle;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.disruption.DataLossOverride;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;

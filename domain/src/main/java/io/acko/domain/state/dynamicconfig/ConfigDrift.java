@@ -1,6 +1,6 @@
 package io.acko.domain.state.dynamicconfig;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.DynamicConfigRollout;

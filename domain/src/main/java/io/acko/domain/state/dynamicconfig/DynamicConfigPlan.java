@@ -2,7 +2,7 @@ package io.acko.domain.state.dynamicconfig;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ParameterChange;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonValue;

@@ -1,10 +1,10 @@
 package io.acko.domain.state.dynamicconfig;
 
 import io.acko.domain.aerospike.diff.LogLevels;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.acko.domain.aerospike.diff;
 
 import io.acko.domain.Doc;
 import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidations;

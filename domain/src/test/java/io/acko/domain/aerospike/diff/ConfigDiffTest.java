@@ -13,6 +13,7 @@ import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;

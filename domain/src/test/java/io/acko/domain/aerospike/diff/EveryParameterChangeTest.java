@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.RawRow;

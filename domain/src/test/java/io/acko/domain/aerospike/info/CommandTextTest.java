@@ -2,7 +2,6 @@ package io.acko.domain.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.GetConfigContext.Namespace;
 import io.acko.domain.aerospike.info.GetConfigContext.Network;
 import io.acko.domain.aerospike.info.GetConfigContext.Service;

@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.info;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.GetConfigContext.Service;
 import io.acko.domain.failure.Reading;
 import java.util.List;

@@ -5,7 +5,6 @@ import static io.acko.domain.aerospike.info.InfoCommands.NODE;
 import static io.acko.domain.aerospike.info.InfoCommands.PARTITION_GENERATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.InfoResponse.Unparsable;
 import io.acko.domain.aerospike.info.InfoResponse.Value;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.testkit.aerospike.ServerBehaviour;
 import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
@@ -16,6 +15,7 @@ import io.acko.domain.aerospike.info.AdminCommandOutcome.Rejected;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Unknown;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
 import java.time.Duration;

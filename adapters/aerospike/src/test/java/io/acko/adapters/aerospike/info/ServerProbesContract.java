@@ -4,8 +4,8 @@ import static io.acko.adapters.aerospike.info.ProbeScripts.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.domain.aerospike.diff.SetConfigCommand;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;

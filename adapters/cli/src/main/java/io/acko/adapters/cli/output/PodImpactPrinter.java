@@ -7,7 +7,7 @@ import io.acko.application.plan.PodImpact;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ParameterChange;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

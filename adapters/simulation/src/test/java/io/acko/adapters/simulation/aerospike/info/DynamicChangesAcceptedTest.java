@@ -11,7 +11,7 @@ import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ConfigDiff;
-import io.acko.domain.aerospike.diff.SetConfigCommand;
+import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.RawRow;
 import io.acko.domain.aerospike.parameter.ServerVersion;

@@ -1,4 +1,4 @@
-package io.acko.domain.aerospike.diff;
+package io.acko.domain.aerospike.info;
 
 /**
  * An info command that changes one value on a running server, until the server restarts.
