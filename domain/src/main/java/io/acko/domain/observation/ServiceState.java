@@ -50,7 +50,11 @@ public record ServiceState(
         }
       } else {
         Optional.ofNullable(readings.get(name)).ifPresent(last -> read.put(name, last));
-        found.addAll(ofSilentPod(observed.status(), name, now));
+        // Full storage outlasts the server process, but its connections and queues do not.
+        boolean hasStopped = pod.server().isKnownToBeDown();
+        ofSilentPod(observed.status(), name, now).stream()
+            .filter(fault -> !hasStopped || fault.stopsWrites())
+            .forEach(found::add);
       }
     }
     return new ServiceState(found, read, steady, now);

@@ -420,11 +420,6 @@ public enum Reason implements ApiEnum {
       Category.SERVICE,
       "every batch queue has reached batch-max-buffers-per-queue",
       "raise batch-max-buffers-per-queue"),
-  BATCH_TOO_LARGE(
-      "BatchTooLarge",
-      Category.SERVICE,
-      "batches fail on a server that limits their size with batch-max-requests",
-      "raise batch-max-requests"),
   CONNECTIONS_NEAR_LIMIT(
       "ConnectionsNearLimit",
       Category.SERVICE,
@@ -710,6 +705,11 @@ public enum Reason implements ApiEnum {
       Category.SERVICE_NOTE,
       "some writes fail in a namespace without nsup-period; the server does not say whether they had a TTL",
       "if clients get error 22 (forbidden), set nsup-period in the namespace, for example to 120"),
+  BATCH_TOO_LARGE(
+      "BatchTooLarge",
+      Category.SERVICE_NOTE,
+      "some batches fail on a server with batch-max-requests; the server does not say whether they were too large",
+      "if clients get error 151 (batch max requests), raise batch-max-requests"),
   VALIDATION_WARNING(
       "ValidationWarning",
       Category.SPEC_WARNING,

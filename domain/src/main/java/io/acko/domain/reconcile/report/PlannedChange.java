@@ -113,7 +113,14 @@ final class PlannedChange {
 
   private boolean isBeingAdded(ObservedPod pod) {
     return state.lastStable().filter(stable -> !stable.pods().containsKey(pod.name())).isPresent()
-        && (pod.isServerReady() || isYoungerThan(OVERDUE_AFTER, pod));
+        && (isYoungerThan(OVERDUE_AFTER, pod) || (pod.isServerReady() && !hasMigrationStalled()));
+  }
+
+  /** A scale-up has no journal entry that could become overdue. */
+  private boolean hasMigrationStalled() {
+    return migration
+        .filter(last -> !input.now().isBefore(last.lastChecked().plus(OVERDUE_AFTER)))
+        .isPresent();
   }
 
   private boolean isInColdStart(ObservedPod pod) {

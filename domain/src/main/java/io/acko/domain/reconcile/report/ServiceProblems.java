@@ -89,7 +89,7 @@ final class ServiceProblems {
       case SET_LIMIT -> "refuses new sets";
       case QUERY_LIMIT -> "New long queries are refused";
       case BATCH_QUEUES_FULL -> "Batches are refused";
-      case BATCH_TOO_LARGE -> "Large batches are refused";
+      case BATCH_TOO_LARGE -> "The size of batches is limited";
       case CONNECTIONS_NEAR_LIMIT -> "Few connections are left";
       case LAST_BLOCKS_IN_USE -> "will reject writes when its open blocks are full";
       case TTL_WRITES_DISABLED -> "accepts no TTLs";

@@ -98,6 +98,25 @@ class ServiceProblemsTest {
   }
 
   @Test
+  void batchThatAClientAbandonsIsNoAlarm() {
+    report("service/batch-max-requests=5000 statistics/batch_index_error=0");
+    report("statistics/batch_index_error=1");
+    assertThat(problem(Reason.BATCH_TOO_LARGE).needsPerson()).isFalse();
+  }
+
+  @Test
+  void connectionLimitOutlastsSilenceButNotTheServer() {
+    report("service/proto-fd-max=15000 statistics/client_connections=15000");
+    cluster.pod(POD).unreachable();
+    cluster.later(Duration.ofMinutes(1)).reconcile();
+    assertThat(alarms()).contains(Reason.CONNECTIONS_REFUSED);
+
+    cluster.pod(POD).down("OOMKilled");
+    cluster.later(Duration.ofMinutes(1)).reconcile();
+    assertThat(alarms()).isNotEmpty().doesNotContain(Reason.CONNECTIONS_REFUSED);
+  }
+
+  @Test
   void evictionIsReportedOnceAndIsNoRecovery() {
     report("data_used_pct=48 evicted_objects=0");
     report(EVICTS);
