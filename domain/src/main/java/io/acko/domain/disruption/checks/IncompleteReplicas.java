@@ -126,7 +126,7 @@ public final class IncompleteReplicas {
   private static long expirationNoise(SafetyContext context, String name, long records) {
     boolean expires =
         context.members().stream().anyMatch(has(context, name, ObservedNamespace::hasExpirations));
-    return expires ? Math.round(STANDARD_DEVIATIONS * Math.sqrt(records)) : 0;
+    return expires ? Math.round(STANDARD_DEVIATIONS * Math.sqrt((double) records)) : 0;
   }
 
   private static Stream<ObservedPod> wereOutOfBlocks(
