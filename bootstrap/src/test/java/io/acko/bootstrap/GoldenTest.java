@@ -29,11 +29,12 @@ class GoldenTest {
           render-conf        | 0 | render --conf -f samples/file-3.yaml
           render-rejected    | 1 | render -f GIVEN/broken.yaml
           plan-create        | 0 | plan --simulate --no-simulation -f samples/file-3.yaml
-          plan-live          | 0 | plan --simulate --no-simulation -f samples/memory-3.yaml GIVEN/memory-3-live.yaml
-          plan-grown         | 0 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-grown.yaml
-          plan-shrunk        | 0 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-shrunk.yaml
-          plan-renamed       | 0 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-renamed.yaml
-          plan-hibernated    | 0 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-hibernated.yaml
+          plan-live          | 7 | plan --simulate --no-simulation -f samples/memory-3.yaml GIVEN/memory-3-live.yaml
+          plan-grown         | 7 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-grown.yaml
+          plan-shrunk        | 7 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-shrunk.yaml
+          plan-renamed       | 6 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-renamed.yaml
+          plan-hibernated    | 7 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-hibernated.yaml
+          plan-json          | 6 | plan -o json --from samples/memory-3.yaml -f GIVEN/memory-3-renamed.yaml
           plan-rejected      | 1 | plan --simulate -f GIVEN/broken.yaml
           explain-size       | 0 | explain spec.size
           explain-storage    | 0 | explain spec.storage.volumes

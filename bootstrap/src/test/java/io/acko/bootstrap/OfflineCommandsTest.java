@@ -140,13 +140,14 @@ class OfflineCommandsTest {
         new CliRunner()
             .run("plan", "--from", "samples/memory-3.yaml", "-f", GIVEN + "memory-3-grown.yaml");
 
-    assertThat(grown.code()).isZero();
+    assertThat(grown.code()).isEqualTo(7);
     assertThat(grown.out())
         .containsSubsequence(
             "simulated rollout",
             "wrote ConfigMap/memory-3-0-config",
             "wrote StatefulSet/memory-3-0",
-            "pod memory-3-0-3 is ready");
+            "pod memory-3-0-3 is ready",
+            "verdict: UNKNOWN");
   }
 
   @Test
@@ -176,8 +177,8 @@ class OfflineCommandsTest {
     String running = Files.readString(Path.of("samples/file-3.yaml"));
     String hibernated = Files.readString(Path.of(GIVEN + "file-3-hibernated.yaml"));
 
-    assertThat(plan(running, hibernated)).endsWith("the rollout completed\n");
-    assertThat(plan(hibernated, running)).endsWith("the rollout completed\n");
+    assertThat(plan(running, hibernated)).contains("the rollout completed\n");
+    assertThat(plan(hibernated, running)).contains("the rollout completed\n");
   }
 
   private static String fileSampleWithoutRefill() throws IOException {
@@ -190,8 +191,21 @@ class OfflineCommandsTest {
         new CliRunner()
             .withStdin(current + "\n---\n" + desired)
             .run("plan", "--simulate", "-f", "-");
-    assertThat(result.code()).as(result.err()).isZero();
+    assertThat(result.code()).as(result.err()).isIn(0, 6, 7);
     return result.out();
+  }
+
+  @Test
+  void planExitsWithFourIfTheOperatorWouldWait() throws IOException {
+    String paused =
+        Files.readString(Path.of("samples/memory-3.yaml"))
+            .replace("  size: 3", "  size: 3\n  paused: true");
+
+    CliRunner.Result result =
+        new CliRunner().withStdin(paused).run("plan", "--simulate", "-o", "json", "-f", "-");
+
+    assertThat(result.code()).isEqualTo(4);
+    assertThat(result.out()).startsWith("{").contains("WouldWait", "Paused");
   }
 
   @Test

@@ -26,10 +26,25 @@ public record ChangePreview(
     Optional<Failure> rejection,
     List<ConfigChangeImpact> configuration,
     List<PodImpact> pods,
-    List<ChangeRisk> risks) {
+    List<ChangeRisk> risks,
+    RolloutForecast forecast) {
   public ChangePreview {
     configuration = List.copyOf(configuration);
     pods = List.copyOf(pods);
     risks = List.copyOf(risks);
+  }
+
+  /** Returns the worst result that applies. */
+  public PlanVerdict verdict() {
+    if (rejection.isPresent()) {
+      return PlanVerdict.ERROR;
+    }
+    if (risks.stream().anyMatch(risk -> risk.type() == ChangeRisk.Type.DATA_LOSS)) {
+      return PlanVerdict.COULD_LOSE_DATA;
+    }
+    if (!forecast.waits().isEmpty()) {
+      return PlanVerdict.WOULD_WAIT;
+    }
+    return forecast.steps().known().isPresent() ? PlanVerdict.WOULD_PROCEED : PlanVerdict.UNKNOWN;
   }
 }

@@ -10,11 +10,13 @@ public record ChangeRisk(Type type, String where, String what) {
 
   /** The kind of risk. */
   public enum Type {
-    /** Reads and writes are temporarily unavailable. */
+    /** Reads or writes are temporarily unavailable. */
     DOWNTIME,
     /** Data could be lost. */
     DATA_LOSS,
     /** Deleted records could return. */
-    DELETED_RECORDS
+    DELETED_RECORDS,
+    /** The cluster has this risk already, and the change does not add to it. */
+    EXISTING
   }
 }

@@ -62,17 +62,22 @@ public final class ChangeRiskAnalyzer {
     (restarts ? Stream.of(before, desired) : Stream.of(desired))
         .filter(spec -> spec.size() > 1)
         .flatMap(spec -> ConflictResolution.byGeneration(spec, names.defaults()).stream())
-        .forEach(this::staleCopyWins);
+        .forEach(namespace -> staleCopyWins(namespace, restarts));
     return List.copyOf(found);
   }
 
-  private void staleCopyWins(String namespace) {
-    addDataLoss(
-        "namespace " + namespace,
-        ConflictResolution.RISK
-            + "; "
-            + ConflictResolution.REMEDY
-            + ". With spec.enableDynamicConfigUpdate, that needs no restart");
+  private void staleCopyWins(String namespace, boolean restarts) {
+    boolean exists =
+        before.size() > 1
+            && ConflictResolution.byGeneration(before, names.defaults()).contains(namespace);
+    found.add(
+        new ChangeRisk(
+            exists && !restarts ? ChangeRisk.Type.EXISTING : ChangeRisk.Type.DATA_LOSS,
+            "namespace " + namespace,
+            ConflictResolution.RISK
+                + "; "
+                + ConflictResolution.REMEDY
+                + ". With spec.enableDynamicConfigUpdate, that needs no restart"));
   }
 
   private void changes(List<ParameterChange> changes) {

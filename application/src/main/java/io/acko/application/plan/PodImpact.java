@@ -12,6 +12,14 @@ public record PodImpact(String pod, Action action, List<String> why) {
     why = List.copyOf(why);
   }
 
+  /** Returns whether its server stops. */
+  public boolean stops() {
+    return switch (action) {
+      case UNCHANGED, CREATE, RECONFIGURE -> false;
+      case HIBERNATE, RESTART, REMOVE -> true;
+    };
+  }
+
   /** What happens to the pod, from least to most disruptive. */
   public enum Action {
     /** The pod is not affected. */

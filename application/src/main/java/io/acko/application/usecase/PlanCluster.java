@@ -2,6 +2,7 @@ package io.acko.application.usecase;
 
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.ChangeRiskAnalyzer;
 import io.acko.application.plan.ConfigChangeImpact;
 import io.acko.application.plan.DeletedRecordRisks;
@@ -9,6 +10,8 @@ import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.PodImpactAnalyzer;
 import io.acko.application.plan.ProjectedClusterState;
 import io.acko.application.plan.RenderedManifests;
+import io.acko.application.plan.RolloutForecast;
+import io.acko.application.plan.RolloutForecaster;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeCommander;
@@ -16,17 +19,20 @@ import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.reconcile.ReconcileTimeouts;
 import io.acko.application.reconcile.RuntimeConfigReader;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -87,17 +93,19 @@ public final class PlanCluster {
             RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
     ObservedCluster nothing = RenderedManifests.withoutObjects(created);
     RenderedManifests after = RenderedManifests.of(planner, created, now);
+    ReconcileDecision next = planner.plan(nothing, now);
     return new ChangePreview(
         key,
         Optional.empty(),
         created.spec(),
-        planner.plan(nothing, now),
+        next,
         Optional.empty(),
         after.rejection(),
         List.of(),
         new PodImpactAnalyzer(nothing, created.spec(), after, after, List.of(), Optional.empty())
             .all(),
-        List.of());
+        List.of(),
+        RolloutForecaster.withoutSteps(next));
   }
 
   private ChangePreview change(ObservedCluster cluster, ClusterSpec given, boolean simulated) {
@@ -120,21 +128,35 @@ public final class PlanCluster {
                 configuration,
                 next.stateAlways().operation())
             .all();
+    Optional<ReconcileDecision> then = then(withNodeInfo, next, now);
+    Optional<Failure> rejection =
+        next.mode() instanceof ReconcileMode.Invalid(Failure failure)
+            ? Optional.of(failure)
+            : after.rejection();
+    RolloutForecast forecast =
+        rejection.isPresent()
+            ? RolloutForecaster.withoutSteps(next)
+            : new RolloutForecaster(
+                    Stream.concat(Stream.of(next), then.stream()).toList(), pods, configuration)
+                .from(stored.spec(), simulated);
+    List<ChangeRisk> risks =
+        new ArrayList<>(
+            new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names())
+                .of(pods, configuration));
+    DeletedRecordRisks.of(withNodeInfo, pods, next.stateAlways().operation(), simulated, now)
+        .forEach(risks::add);
+    risks.addAll(forecast.risks());
     return new ChangePreview(
         stored.key(),
         Optional.of(observed),
         desiredSpec,
         next,
-        then(withNodeInfo, next, now),
-        after.rejection(),
+        then,
+        rejection,
         configuration,
         pods,
-        Stream.concat(
-                new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names())
-                    .of(pods, configuration).stream(),
-                DeletedRecordRisks.of(
-                    withNodeInfo, pods, next.stateAlways().operation(), simulated, now))
-            .toList());
+        risks,
+        forecast);
   }
 
   private Optional<ReconcileDecision> then(

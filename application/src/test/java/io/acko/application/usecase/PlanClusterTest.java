@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
+import io.acko.application.plan.PlanVerdict;
 import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.PodImpact.Action;
 import io.acko.application.plan.RenderedManifests;
@@ -92,6 +93,17 @@ class PlanClusterTest {
     assertThat(preview.pods()).extracting(PodImpact::action).containsOnly(Action.UNCHANGED);
     assertThat(preview.configuration()).isEmpty();
     assertThat(preview.risks()).isEmpty();
+  }
+
+  @Test
+  void silentNodesMakeTheVerdictUnknownOnlyIfTheUsageMatters() {
+    ClusterSpec connections =
+        dynamic(spec(3, config -> service(config, "proto-fd-max", JsonValue.of(20000))));
+
+    assertThat(preview(completed(), Clusters.spec(2)).verdict()).isEqualTo(PlanVerdict.UNKNOWN);
+    assertThat(preview(completed(), image(Clusters.spec(3))).verdict())
+        .isEqualTo(PlanVerdict.UNKNOWN);
+    assertThat(preview(completed(), connections).verdict()).isEqualTo(PlanVerdict.WOULD_PROCEED);
   }
 
   @Test
@@ -343,6 +355,7 @@ class PlanClusterTest {
     ChangePreview preview = preview(running(3, 3), paused);
 
     assertThat(preview.next().mode()).isInstanceOf(ReconcileMode.Paused.class);
+    assertThat(preview.verdict()).isEqualTo(PlanVerdict.WOULD_WAIT);
     assertThat(preview.pods()).filteredOn(pod -> pod.action() == Action.CREATE).hasSize(2);
   }
 

@@ -21,11 +21,14 @@ class JsonOutputPageTest {
   @ValueSource(
       strings = {
         "src/test/resources/io/acko/bootstrap/golden/validate-json.txt",
+        "src/test/resources/io/acko/bootstrap/golden/plan-json.txt",
         "../adapters/cli/src/test/resources/io/acko/adapters/cli/output/golden/status-waiting.json"
       })
   void documentsEveryField(Path golden) throws IOException {
     String output = Files.readString(golden);
-    JsonNode document = new JsonMapper().readTree(output.substring(output.indexOf('{')));
+    JsonNode document =
+        new JsonMapper()
+            .readTree(output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1));
 
     assertThat(Files.readString(Path.of("docs/guide/cli.md")))
         .contains(fields("", document).map(field -> "`" + field + "`").toList());

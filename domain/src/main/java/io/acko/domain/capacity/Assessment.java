@@ -92,6 +92,11 @@ public record Assessment(
         after.withEach(node -> node.withStorage(namespace, NodeStorage::withoutCutoff)));
   }
 
+  /** Returns the cluster that the next change finds. */
+  public ClusterCapacity completed() {
+    return new ClusterCapacity(loads, after.withEach(NodeCapacity::running));
+  }
+
   Assessment with(Layout other) {
     return new Assessment(change, situation, before, loads, other);
   }

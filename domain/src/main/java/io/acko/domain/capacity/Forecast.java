@@ -1,10 +1,12 @@
 package io.acko.domain.capacity;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** What each node of a layout would use of each limit that applies to it. */
 public record Forecast(List<Usage> usages) {
@@ -47,6 +49,18 @@ public record Forecast(List<Usage> usages) {
         .filter(Usage::isReached)
         .sorted(Comparator.comparing(Usage::limit).thenComparingDouble(usage -> -usage.ratio()))
         .toList();
+  }
+
+  /** Returns the usage of the fullest node, for each limit of each namespace and set. */
+  public List<Usage> peaks() {
+    Map<List<?>, Usage> fullest = new LinkedHashMap<>();
+    for (Usage usage : usages) {
+      fullest.merge(
+          List.of(usage.namespace(), usage.set(), usage.limit()),
+          usage,
+          BinaryOperator.maxBy(Comparator.comparingDouble(Usage::ratio)));
+    }
+    return List.copyOf(fullest.values());
   }
 
   /** Returns the reached limits, except those that were exceeded at least as far before. */

@@ -1,11 +1,16 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -44,6 +49,24 @@ public record NodeCapacity(
     emptied.forEach(
         name -> kept.computeIfPresent(name, (_, storage) -> NodeStorage.empty(storage.limits())));
     return new NodeCapacity(pod, id, kept, memory, /* starts= */ true);
+  }
+
+  /** Returns the node after a {@code set-config}, which may concern no limit. */
+  public NodeCapacity with(DynamicSetting change) {
+    Optional<CapacitySetting> setting = CapacitySetting.named(change.name());
+    Optional<Long> value = ConfNumberParser.size(change.value()).map(Number::longValue);
+    if (setting.isEmpty()
+        || value.isEmpty()
+        || !(change.context() instanceof GetConfigContext.Namespace(String namespace))) {
+      return this;
+    }
+    return withStorage(
+        namespace,
+        storage -> storage.withLimits(storage.limits().with(setting.get(), value.get())));
+  }
+
+  NodeCapacity running() {
+    return new NodeCapacity(pod, id, namespaces, memory, /* starts= */ false);
   }
 
   /** Returns another running node with the same limits. */

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import java.math.BigInteger;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The namespace parameters that decide how much data fits, with the server's defaults. */
 public enum CapacitySetting {
@@ -38,6 +39,13 @@ public enum CapacitySetting {
     this.key = key;
     this.defaultValue = defaultValue;
     this.better = better;
+  }
+
+  /** Finds a parameter by its name in {@code set-config}, which omits the section. */
+  public static Optional<CapacitySetting> named(String name) {
+    return Stream.of(values())
+        .filter(one -> one.key.equals(name) || one.key.endsWith("." + name))
+        .findFirst();
   }
 
   /** Returns the value of a server whose configuration omits it. */

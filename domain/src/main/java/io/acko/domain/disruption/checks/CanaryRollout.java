@@ -21,7 +21,7 @@ import java.util.Optional;
  * <p>The approval annotation holds a hash of the desired revision, so it is valid for one rollout
  * only and needs no stored state. Reverting to the previously applied spec needs no approval.
  */
-final class CanaryRollout {
+public final class CanaryRollout {
   /** The annotation that approves a rollout. Its value must be the {@linkplain #target target}. */
   static final String APPROVAL_ANNOTATION = "acko.io/approve-canary";
 
@@ -46,10 +46,32 @@ final class CanaryRollout {
     boolean isRollout =
         context.targets().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
     String target = target(context.topology());
-    boolean approved = target.equals(resource.annotations().get(APPROVAL_ANNOTATION));
-    return isRollout && !approved && resource.lifecycle().hasCanary()
+    return isRollout && !isApproved(context) && resource.lifecycle().hasCanary()
         ? first(context).map(pod -> approvalMessage(pod, resource.key(), target)).stream().toList()
         : List.of();
+  }
+
+  /** Returns whether the pod's restart needs an approval once another pod runs the spec. */
+  public static boolean willPause(SafetyContext context, String pod) {
+    ClusterResource resource = context.observed().resource();
+    if (!resource.lifecycle().hasCanary()) {
+      return false;
+    }
+    RackStatefulSet set = context.topology().forPod(pod).orElseThrow();
+    Rack rack = resource.rack(set.id());
+    String configHash = ServerConfig.of(resource.spec(), rack).hash();
+    String podSpecHash = PodSpecHash.digest(resource.spec(), rack);
+    boolean isApplied =
+        resource
+            .appliedSpec()
+            .filter(before -> hasHashes(before, set, configHash, podSpecHash))
+            .isPresent();
+    return !isApplied && !(set.hasTemplateOf(resource) && isApproved(context));
+  }
+
+  private static boolean isApproved(SafetyContext context) {
+    return target(context.topology())
+        .equals(context.observed().resource().annotations().get(APPROVAL_ANNOTATION));
   }
 
   private static String approvalMessage(String pod, ClusterKey cluster, String target) {
@@ -81,11 +103,16 @@ final class CanaryRollout {
 
   private static boolean isTheSame(ClusterSpec before, RackStatefulSet set) {
     DesiredRevision desired = DesiredRevision.of(set.object());
+    return hasHashes(before, set, desired.configHash(), desired.podSpecHash());
+  }
+
+  private static boolean hasHashes(
+      ClusterSpec before, RackStatefulSet set, String configHash, String podSpecHash) {
     Optional<Rack> rack = before.rack(set.id());
     return rack.filter(
             one ->
-                ServerConfig.of(before, one).hash().equals(desired.configHash())
-                    && PodSpecHash.digest(before, one).equals(desired.podSpecHash()))
+                ServerConfig.of(before, one).hash().equals(configHash)
+                    && PodSpecHash.digest(before, one).equals(podSpecHash))
         .isPresent();
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Checks by the forecast that a disruption makes no node evict records or stop writes. */
@@ -48,10 +49,13 @@ public final class CapacityChecks {
 
   /** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */
   static List<String> checkNoStopWrites(SafetyContext context) {
+    return checkNoStopWrites(context, () -> FullNodes.addsRoom(context));
+  }
+
+  static List<String> checkNoStopWrites(SafetyContext context, BooleanSupplier addsRoom) {
     List<String> failures = new ArrayList<>(NamespaceHealthChecks.checkStopWritesKnown(context));
     List<FullNodes.Node> full = FullNodes.of(context);
-    if (full.stream().allMatch(node -> isLeaving(context, node.pod()))
-        || FullNodes.addsRoom(context)) {
+    if (full.stream().allMatch(node -> isLeaving(context, node.pod())) || addsRoom.getAsBoolean()) {
       return failures;
     }
     for (FullNodes.Node node : full) {
@@ -63,8 +67,12 @@ public final class CapacityChecks {
   }
 
   static List<String> checkNoRecordsEvicted(SafetyContext context) {
+    return checkNoRecordsEvicted(context, assessments(context));
+  }
+
+  static List<String> checkNoRecordsEvicted(SafetyContext context, List<Assessment> assessments) {
     SortedMap<String, String> risks = new TreeMap<>();
-    for (Assessment assessment : assessments(context)) {
+    for (Assessment assessment : assessments) {
       assessment
           .breaches(Limit.Outcome.EVICTS)
           .forEach((name, breach) -> risks.computeIfAbsent(name, _ -> assessment.explain(breach)));
@@ -73,9 +81,14 @@ public final class CapacityChecks {
   }
 
   static List<String> checkCapacity(SafetyContext context) {
-    for (Assessment assessment : assessments(context)) {
+    return checkCapacity(context, assessments(context), !FullNodes.of(context).isEmpty());
+  }
+
+  static List<String> checkCapacity(
+      SafetyContext context, List<Assessment> assessments, boolean hasFullNode) {
+    for (Assessment assessment : assessments) {
       Collection<Usage> breaches = assessment.breaches(Limit.Outcome.STOPS_WRITES).values();
-      if (!breaches.isEmpty() && !mayStopWrites(context, assessment)) {
+      if (!breaches.isEmpty() && !mayStopWrites(context, assessment, hasFullNode)) {
         return List.of(
             breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
                 + "; "
@@ -86,11 +99,11 @@ public final class CapacityChecks {
   }
 
   /** A restart that adds room may stop writes if a node is full already, or nothing else helps. */
-  private static boolean mayStopWrites(SafetyContext context, Assessment assessment) {
+  static boolean mayStopWrites(SafetyContext context, Assessment assessment, boolean hasFullNode) {
     return context.effect().returns() == Effect.Returns.AS_SPECIFIED
         && assessment.change() == Assessment.Change.ABSENCE
-        && FullNodes.addsRoom(context)
-        && (!FullNodes.of(context).isEmpty() || assessment.remedies().isEmpty());
+        && FullNodes.addsRoom(context, assessment.before().layout())
+        && (hasFullNode || assessment.remedies().isEmpty());
   }
 
   private static boolean isRecounting(SafetyContext context) {

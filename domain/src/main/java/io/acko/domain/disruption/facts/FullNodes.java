@@ -1,7 +1,9 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.NamespaceLimits;
 import io.acko.domain.capacity.NodeMemory;
+import io.acko.domain.capacity.NodeStorage;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -59,6 +61,10 @@ public final class FullNodes {
           .orElseGet(storage()::howToEnlarge);
     }
 
+    NamespaceLimits limits() {
+      return NamespaceLimits.of(storage());
+    }
+
     boolean isOutOfBlocks() {
       return storage().hasAtMostWritableBlocks(0);
     }
@@ -77,7 +83,7 @@ public final class FullNodes {
   static boolean getsFreeBlocks(SafetyContext context, String pod) {
     return nodes(context).stream()
         .filter(node -> node.pod().equals(pod) && node.isOutOfBlocks())
-        .anyMatch(node -> addsRoom(context, List.of(node)));
+        .anyMatch(node -> addsRoom(context, List.of(node), Node::limits));
   }
 
   private static List<Node> nodes(SafetyContext context) {
@@ -93,15 +99,29 @@ public final class FullNodes {
 
   /** Returns whether a restart with the spec gives a node more room. */
   public static boolean addsRoom(SafetyContext context) {
-    return addsRoom(context, nodes(context));
+    return addsRoom(context, nodes(context), Node::limits);
+  }
+
+  /** Returns the same once the running nodes have the limits of this layout. */
+  public static boolean addsRoom(SafetyContext context, Layout layout) {
+    return addsRoom(
+        context,
+        nodes(context),
+        node ->
+            layout
+                .node(node.pod())
+                .map(one -> one.namespaces().get(node.name()))
+                .map(NodeStorage::limits)
+                .orElseGet(node::limits));
   }
 
   /** Compares the spec with what the nodes run, so that it also holds for a reverted change. */
-  private static boolean addsRoom(SafetyContext context, List<Node> nodes) {
+  private static boolean addsRoom(
+      SafetyContext context, List<Node> nodes, Function<Node, NamespaceLimits> running) {
     return nodes.stream()
         .anyMatch(
             node ->
-                raisesLimits(context, node)
+                raisesLimits(context, node, running.apply(node))
                     || addsMemory(context, node)
                     // A server reads the size of an expanded raw device only at startup.
                     || (node.storage().devices() > 0
@@ -112,8 +132,7 @@ public final class FullNodes {
   }
 
   /** Smaller storage in memory is a cure for a node that lacks memory. */
-  private static boolean raisesLimits(SafetyContext context, Node node) {
-    NamespaceLimits running = NamespaceLimits.of(node.storage());
+  private static boolean raisesLimits(SafetyContext context, Node node, NamespaceLimits running) {
     return context
         .pod(node.pod())
         .flatMap(pod -> context.spec().rack(pod.rack()))

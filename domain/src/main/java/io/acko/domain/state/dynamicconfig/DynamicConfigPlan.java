@@ -141,7 +141,6 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         .filter(_ -> value > 0);
   }
 
-  /** A pod that restarts anyway gets only the settings that its restart depends on. */
   private static Optional<Target> target(
       ObservedCluster observed,
       PodRevisionComparison revisions,
@@ -152,6 +151,18 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         update.avoidsRestart()
             && pod.containers().containerRunId().isPresent()
             && revisions.outdated().get(pod.name()) == RestartReason.CONFIG_CHANGED;
+    return settings(observed, update, whole)
+        .map(settings -> new Target(pod, settings, whole, hash));
+  }
+
+  /**
+   * Returns what is set on a running node; empty if it is left alone.
+   *
+   * @param whole false for a pod that restarts anyway, which gets only the settings that its
+   *     restart depends on
+   */
+  public static Optional<List<DynamicSetting>> settings(
+      ObservedCluster observed, ConfigUpdate update, boolean whole) {
     List<ParameterChange> changes =
         update.change().changes().stream()
             .filter(
@@ -162,8 +173,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
                         || (speedsUpMigrations(one) && isMigrating(observed)))
             .toList();
     return DynamicSetting.allOf(update.change().commandsOf(changes))
-        .filter(settings -> whole || !settings.isEmpty())
-        .map(settings -> new Target(pod, settings, whole, hash));
+        .filter(settings -> whole || !settings.isEmpty());
   }
 
   private static boolean isMigrating(ObservedCluster observed) {

@@ -1,10 +1,12 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.command.PlanSimulator.SimulatedCluster;
+import io.acko.adapters.cli.output.PlanDocument;
 import io.acko.adapters.cli.output.PlanPrinter;
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.cli.output.SimulatedChangePrinter;
 import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
@@ -38,14 +40,24 @@ import picocli.CommandLine.Option;
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:success",
+      "0:the change would proceed, and no risk of data loss was found",
       "1:the spec would be rejected, or the cluster cannot be read",
-      "2:invalid file or option"
+      "2:invalid file or option",
+      "4:the operator would wait for a person",
+      "6:the change could lose data",
+      "7:the result depends on the usage, which is unknown"
     })
 public final class PlanCommand extends CliCommand {
 
+  private static final int EXIT_WOULD_WAIT = 4;
+  private static final int EXIT_COULD_LOSE_DATA = 6;
+  private static final int EXIT_UNKNOWN = 7;
+
+  private final PlanDocument results = new PlanDocument();
+
   @Mixin private FileOptions files = new FileOptions();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
+  @Mixin private OutputOption output = new OutputOption();
 
   @Option(names = "--simulate", description = "Use a simulated cluster instead of the live one.")
   private boolean simulate;
@@ -76,41 +88,41 @@ public final class PlanCommand extends CliCommand {
   }
 
   private int planLive() {
-    boolean all = true;
+
     try (CliServices services = connection.open(env)) {
       List<InputCluster> clusters =
           InputCluster.all(files.read(env), connection.namespace(services), files.text());
       for (InputCluster cluster : clusters) {
-        all &=
-            switch (services.reader().stored(cluster.key())) {
-              case ReadResult.Unknown<JsonObject>(String why) -> unreadable(cluster.key(), why);
-              case ReadResult.NotFound<JsonObject> _ ->
-                  planLive(services, cluster, Optional.empty());
-              case ReadResult.Found(JsonObject stored) ->
-                  planLive(services, cluster, Optional.of(stored));
-            };
+
+        switch (services.reader().stored(cluster.key())) {
+          case ReadResult.Unknown<JsonObject>(String why) -> unreadable(cluster.key(), why);
+          case ReadResult.NotFound<JsonObject> _ -> planLive(services, cluster, Optional.empty());
+          case ReadResult.Found(JsonObject stored) ->
+              planLive(services, cluster, Optional.of(stored));
+        }
       }
     }
-    return all ? 0 : 1;
+    return finish();
   }
 
-  private boolean planLive(
-      CliServices services, InputCluster cluster, Optional<JsonObject> stored) {
+  private void planLive(CliServices services, InputCluster cluster, Optional<JsonObject> stored) {
     ClusterSpec desired = cluster.spec(stored);
-    return isAllowed(cluster, stored)
-        && printPlan(
-            services.plan().plan(cluster.key(), desired),
-            preview -> PlanPrinter.live(preview, env.time().now()),
-            cluster.key(),
-            () ->
-                env.simulator()
-                    .map(
-                        simulator ->
-                            simulator.start(
-                                cluster.key(),
-                                cluster.validator().templateValues(),
-                                stored.map(PlanCommand::spec))),
-            simulated -> simulated.apply(desired, cluster.allowedLosses(stored)));
+    if (!isAllowed(cluster, stored)) {
+      return;
+    }
+    printPlan(
+        services.plan().plan(cluster.key(), desired),
+        preview -> PlanPrinter.live(preview, env.time().now()),
+        cluster.key(),
+        () ->
+            env.simulator()
+                .map(
+                    simulator ->
+                        simulator.start(
+                            cluster.key(),
+                            cluster.validator().templateValues(),
+                            stored.map(PlanCommand::spec))),
+        simulated -> simulated.apply(desired, cluster.allowedLosses(stored)));
   }
 
   private int simulated(String how) {
@@ -122,24 +134,37 @@ public final class PlanCommand extends CliCommand {
     List<InputCluster> given = InputCluster.all(files.read(env), namespace, files.text());
     List<Change> changes =
         from.isPresent() ? paired(read(from.get(), namespace), given) : consecutive(given);
-    boolean all = true;
+
     for (Change version : changes) {
-      all &= simulated(env.simulator().get(), version, how);
+      simulated(env.simulator().get(), version, how);
     }
-    return all ? 0 : 1;
+    return finish();
   }
 
-  private boolean simulated(PlanSimulator simulator, Change version, String how) {
+  private int finish() {
+    if (output.isJson()) {
+      out().println(PrettyJson.write(results.toJson()));
+    }
+    return switch (results.verdict()) {
+      case WOULD_PROCEED -> 0;
+      case ERROR -> 1;
+      case WOULD_WAIT -> EXIT_WOULD_WAIT;
+      case COULD_LOSE_DATA -> EXIT_COULD_LOSE_DATA;
+      case UNKNOWN -> EXIT_UNKNOWN;
+    };
+  }
+
+  private void simulated(PlanSimulator simulator, Change version, String how) {
     Optional<JsonObject> before = version.before().map(old -> old.withDefaults(Optional.empty()));
     ClusterSpec desired = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
-      return false;
+      return;
     }
     ClusterKey key = version.after().key();
     SimulatedCluster simulation =
         simulator.start(
             key, version.after().validator().templateValues(), before.map(PlanCommand::spec));
-    return printPlan(
+    printPlan(
         simulation.plan(desired),
         preview -> PlanPrinter.simulated(preview, how),
         key,
@@ -151,31 +176,36 @@ public final class PlanCommand extends CliCommand {
     return ClusterSpec.read(object.map("spec"));
   }
 
-  private boolean printPlan(
+  private void printPlan(
       Reading<ChangePreview> result,
       Function<ChangePreview, PlanPrinter> printer,
       ClusterKey key,
       Supplier<Optional<SimulatedCluster>> simulation,
       Function<SimulatedCluster, SimulatedChange> rollout) {
-    return switch (result) {
-      case Reading.Unknown(String why) -> unreadable(key, why);
-      case Reading.Known(ChangePreview preview) -> {
-        printer.apply(preview).print(writer());
-        if (!noSimulation) {
-          simulation
-              .get()
-              .ifPresentOrElse(
-                  cluster -> simulateRollout(cluster, rollout),
-                  () -> skipSimulation(MissingSimulatorCommand.MESSAGE));
-        }
-        yield preview.rejection().isEmpty();
-      }
-    };
+    if (result instanceof Reading.Unknown<ChangePreview>(String why)) {
+      unreadable(key, why);
+      return;
+    }
+    ChangePreview preview = result.known().orElseThrow();
+    results.add(preview);
+    if (output.isJson()) {
+      return;
+    }
+    PlanPrinter plan = printer.apply(preview);
+    plan.printChange(writer());
+    if (!noSimulation) {
+      simulation
+          .get()
+          .ifPresentOrElse(
+              cluster -> simulateRollout(cluster, rollout),
+              () -> skipSimulation(MissingSimulatorCommand.MESSAGE));
+    }
+    plan.printConclusion(writer());
   }
 
-  private boolean unreadable(ClusterKey key, String why) {
+  private void unreadable(ClusterKey key, String why) {
     spec.commandLine().getErr().println(key + " cannot be read: " + why);
-    return false;
+    results.addError(key, "cannot be read: " + why);
   }
 
   private void simulateRollout(
@@ -197,9 +227,10 @@ public final class PlanCommand extends CliCommand {
     ValidationResult validated = cluster.validate(before);
     boolean rejected = validated.errors() > 0;
     if (!validated.problems().isEmpty()) {
-      TextWriter writer = rejected ? errors() : writer();
+      TextWriter writer = rejected || output.isJson() ? errors() : writer();
       if (rejected) {
         writer.line(cluster.key() + " would be rejected:");
+        results.addError(cluster.key(), "would be rejected; the findings are on standard error");
       }
       new ValidationPrinter(List.of(validated), List.of()).print(writer);
       writer.blank();

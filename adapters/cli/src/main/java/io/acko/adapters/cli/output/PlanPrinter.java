@@ -55,7 +55,14 @@ public final class PlanPrinter {
     this.now = now;
   }
 
+  /** Prints the steps and the conclusion. */
   public void print(TextWriter writer) {
+    printChange(writer);
+    printConclusion(writer);
+  }
+
+  /** Prints what the operator would do. */
+  public void printChange(TextWriter writer) {
     writer.line("plan for " + preview.key() + " " + where + "; nothing is applied");
     writer.entry("observed", seen());
     differences(writer);
@@ -70,14 +77,22 @@ public final class PlanPrinter {
               decision(writer, then);
             });
     new PodImpactPrinter(preview).print(writer);
+  }
+
+  /** Prints the forecast, the risks and the waits, and the verdict last. */
+  public void printConclusion(TextWriter writer) {
+    ForecastPrinter forecast = new ForecastPrinter(preview);
+    forecast.printSteps(writer);
     risks(writer);
+    forecast.printWaits(writer);
     lastBackup(writer);
+    forecast.printVerdict(writer);
   }
 
   /** Before a change that risks data or stops a pod, shows what a restore would bring back. */
   private void lastBackup(TextWriter writer) {
     boolean risky =
-        !preview.risks().isEmpty() || preview.pods().stream().anyMatch(PlanPrinter::isStopped);
+        !preview.risks().isEmpty() || preview.pods().stream().anyMatch(PodImpact::stops);
     if (risky && preview.observed().isPresent() && now.isPresent()) {
       ClusterKey key = preview.key();
       writer.blank();
@@ -96,13 +111,6 @@ public final class PlanPrinter {
           "to take one now (without a schedule, add --to URL): acko backup %s -n %s --wait"
               .formatted(key.name(), key.namespace()));
     }
-  }
-
-  private static boolean isStopped(PodImpact pod) {
-    return switch (pod.action()) {
-      case UNCHANGED, CREATE, RECONFIGURE -> false;
-      case HIBERNATE, RESTART, REMOVE -> true;
-    };
   }
 
   private String seen() {
@@ -265,19 +273,17 @@ public final class PlanPrinter {
   }
 
   private void risks(TextWriter writer) {
+    risks(writer, ChangeRisk.Type.EXISTING, "risks that the cluster already has");
     risks(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
     risks(writer, ChangeRisk.Type.DELETED_RECORDS, "COULD BRING DELETED RECORDS BACK");
-    if (!risks(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA")) {
-      writer.section("no risk of data loss found");
-    }
+    risks(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA");
   }
 
-  private boolean risks(TextWriter writer, ChangeRisk.Type type, String heading) {
+  private void risks(TextWriter writer, ChangeRisk.Type type, String heading) {
     List<ChangeRisk> found = preview.risks().stream().filter(risk -> risk.type() == type).toList();
     if (!found.isEmpty()) {
       writer.section(heading);
       found.forEach(risk -> writer.item("  !  ", risk.where() + ": " + risk.what()));
     }
-    return !found.isEmpty();
   }
 }

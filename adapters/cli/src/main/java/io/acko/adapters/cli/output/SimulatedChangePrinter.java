@@ -11,7 +11,7 @@ public record SimulatedChangePrinter(SimulatedChange change) {
 
   /** Prints one line per event, then the result. */
   public void print(TextWriter writer) {
-    writer.section("simulated rollout (no faults injected)");
+    writer.section("simulated rollout (without your records, no faults injected)");
     List<List<String>> rows = new ArrayList<>();
     change.events().stream().limit(MAX_EVENTS).map(SimulatedChangePrinter::row).forEach(rows::add);
     if (change.events().size() > MAX_EVENTS) {

@@ -1,0 +1,108 @@
+package io.acko.adapters.cli.output;
+
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ChangeRisk;
+import io.acko.application.plan.PlanVerdict;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.status.Problem;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prints the capacity forecast, the waits and the verdict of a change. */
+final class ForecastPrinter {
+  /** A limit is shown from this part of it, even if another one is nearer. */
+  private static final double NEAR = 0.8;
+
+  private final ChangePreview preview;
+
+  ForecastPrinter(ChangePreview preview) {
+    this.preview = preview;
+  }
+
+  void printSteps(TextWriter writer) {
+    switch (preview.forecast().steps()) {
+      case Reading.Unknown<List<Assessment>>(String why) -> {
+        writer.section("capacity forecast");
+        writer.text("  ", "the usage is unknown: " + why);
+      }
+      case Reading.Known<List<Assessment>>(List<Assessment> steps) -> {
+        if (!steps.isEmpty()) {
+          writer.section("capacity forecast (fullest node; ! marks a limit that is reached)");
+        }
+        steps.forEach(step -> printStep(writer, step));
+      }
+    }
+  }
+
+  private static void printStep(TextWriter writer, Assessment step) {
+    List<Usage> peaks = step.forecast().peaks();
+    if (peaks.isEmpty()) {
+      return;
+    }
+    writer.text("  ", step.situation());
+    for (Usage usage : peaks) {
+      if (usage.ratio() >= NEAR || usage.limit() == Limit.USED || isNearest(usage, peaks)) {
+        writer.item(
+            usage.isReached() ? "  !  " : "     ",
+            "namespace " + usage.namespace() + " would " + usage.describe());
+      }
+    }
+  }
+
+  /** Returns whether the namespace would evict, or stop writes, at this limit before any other. */
+  private static boolean isNearest(Usage usage, List<Usage> all) {
+    return all.stream()
+        .filter(
+            other ->
+                other.namespace().equals(usage.namespace()) && other.evicts() == usage.evicts())
+        .noneMatch(other -> other.ratio() > usage.ratio());
+  }
+
+  void printWaits(TextWriter writer) {
+    List<Problem> waits = preview.forecast().waits();
+    if (!waits.isEmpty()) {
+      writer.section("WOULD WAIT");
+    }
+    waits.forEach(wait -> writer.item("  !  ", wait.message() + " [" + wait.reason().text() + "]"));
+  }
+
+  void printVerdict(TextWriter writer) {
+    List<String> clauses = new ArrayList<>();
+    clauses.add(headline(preview.verdict()));
+    List<String> reasons =
+        preview.forecast().waits().stream().map(wait -> wait.reason().text()).toList();
+    if (!reasons.isEmpty()) {
+      clauses.add("the operator would need a person (" + String.join(", ", reasons) + ")");
+    }
+    if (preview.forecast().steps().known().isEmpty()) {
+      clauses.add("without the usage, a wait for room or an eviction cannot be ruled out");
+    }
+    if (has(ChangeRisk.Type.DOWNTIME)) {
+      clauses.add("it causes downtime");
+    }
+    if (has(ChangeRisk.Type.DELETED_RECORDS)) {
+      clauses.add("deleted records could return");
+    }
+    writer.blank();
+    writer.item("verdict: ", String.join("; ", clauses));
+    writer.flush();
+  }
+
+  private static String headline(PlanVerdict verdict) {
+    return switch (verdict) {
+      case WOULD_PROCEED -> "would proceed; no risk of data loss found";
+      case UNKNOWN -> "UNKNOWN";
+      case WOULD_WAIT -> "WOULD WAIT";
+      case COULD_LOSE_DATA -> "COULD LOSE DATA";
+      case ERROR -> "WOULD BE REJECTED";
+    };
+  }
+
+  private boolean has(ChangeRisk.Type type) {
+    return preview.risks().stream().anyMatch(risk -> risk.type() == type);
+  }
+}

@@ -1,0 +1,137 @@
+package io.acko.adapters.cli.output;
+
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ChangeRisk;
+import io.acko.application.plan.PlanVerdict;
+import io.acko.application.plan.PodImpact;
+import io.acko.application.plan.RolloutForecast;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Problem;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The JSON form of {@code acko plan}. Scripts rely on its fields, so only add to them. */
+public final class PlanDocument {
+  private final List<JsonObject> clusters = new ArrayList<>();
+  private final Set<PlanVerdict> verdicts = EnumSet.of(PlanVerdict.WOULD_PROCEED);
+
+  /** Adds the plan of one cluster. */
+  public void add(ChangePreview preview) {
+    RolloutForecast forecast = preview.forecast();
+    verdicts.add(preview.verdict());
+    clusters.add(
+        cluster(preview.key(), preview.verdict())
+            .putText("error", preview.rejection().map(Failure::message))
+            .put("pods", array(preview.pods(), PlanDocument::pod))
+            .put("risks", array(preview.risks(), PlanDocument::risk))
+            .put("waits", array(forecast.waits(), PlanDocument::problem))
+            .put(
+                "forecast", forecast.steps().known().map(steps -> array(steps, PlanDocument::step)))
+            .putText("usageUnknown", forecast.steps().unknownReason())
+            .build());
+  }
+
+  /** Adds a cluster for which there is no plan. */
+  public void addError(ClusterKey key, String why) {
+    verdicts.add(PlanVerdict.ERROR);
+    clusters.add(cluster(key, PlanVerdict.ERROR).put("error", why).build());
+  }
+
+  /** Returns the worst verdict of all clusters. */
+  public PlanVerdict verdict() {
+    return Collections.max(verdicts);
+  }
+
+  public JsonObject toJson() {
+    return JsonObject.build()
+        .put("verdict", text(verdict()))
+        .put("clusters", JsonArray.of(clusters))
+        .build();
+  }
+
+  private static JsonObjectBuilder cluster(ClusterKey key, PlanVerdict verdict) {
+    return JsonObject.build()
+        .put("namespace", key.namespace())
+        .put("name", key.name())
+        .put("verdict", text(verdict));
+  }
+
+  private static String text(PlanVerdict verdict) {
+    return switch (verdict) {
+      case WOULD_PROCEED -> "WouldProceed";
+      case UNKNOWN -> "Unknown";
+      case WOULD_WAIT -> "WouldWait";
+      case COULD_LOSE_DATA -> "CouldLoseData";
+      case ERROR -> "Error";
+    };
+  }
+
+  private static JsonObject pod(PodImpact pod) {
+    String action =
+        switch (pod.action()) {
+          case UNCHANGED -> "Unchanged";
+          case CREATE -> "Create";
+          case RECONFIGURE -> "Reconfigure";
+          case HIBERNATE -> "Hibernate";
+          case RESTART -> "Restart";
+          case REMOVE -> "Remove";
+        };
+    return JsonObject.build().put("name", pod.pod()).put("action", action).build();
+  }
+
+  private static JsonObject risk(ChangeRisk risk) {
+    String type =
+        switch (risk.type()) {
+          case DOWNTIME -> "Downtime";
+          case DATA_LOSS -> "DataLoss";
+          case DELETED_RECORDS -> "DeletedRecords";
+          case EXISTING -> "Existing";
+        };
+    return JsonObject.build()
+        .put("type", type)
+        .put("message", risk.where() + ": " + risk.what())
+        .build();
+  }
+
+  private static JsonObject problem(Problem wait) {
+    return JsonObject.build()
+        .put("reason", wait.reason().text())
+        .put("message", wait.message())
+        .build();
+  }
+
+  private static JsonObject step(Assessment step) {
+    return JsonObject.build()
+        .put("step", step.situation())
+        .put("limits", array(step.forecast().peaks(), PlanDocument::usage))
+        .build();
+  }
+
+  private static JsonObject usage(Usage usage) {
+    return JsonObject.build()
+        .put("pod", usage.pod())
+        .put("namespace", usage.namespace())
+        .put("set", usage.set())
+        .put("setting", usage.limit().setting())
+        .put("outcome", usage.evicts() ? "Evicts" : "StopsWrites")
+        .put("expected", Math.round(usage.expected()))
+        .put("allowed", Math.round(usage.allowed()))
+        .put("reached", usage.isReached())
+        .put("message", "would " + usage.describe())
+        .build();
+  }
+
+  private static <T> JsonArray array(List<T> items, Function<T, JsonObject> toJson) {
+    return JsonArray.of(items.stream().map(toJson).toList());
+  }
+}

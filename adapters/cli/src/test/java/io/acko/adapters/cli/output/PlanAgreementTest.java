@@ -1,0 +1,252 @@
+package io.acko.adapters.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.operator.OperatorProcess;
+import io.acko.adapters.simulation.operator.SimulatedLease;
+import io.acko.adapters.simulation.scenario.ClientLoad;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.SpecBuilder;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.ChangeRisk;
+import io.acko.application.plan.PlanVerdict;
+import io.acko.application.usecase.PlanCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Plans a change of a filled cluster, applies it, and compares the plan with what the operator
+ * does.
+ */
+@Tag("full")
+class PlanAgreementTest {
+  private static final long DATA_SIZE = 1L << 30;
+  private static final int RECORDS = 2000;
+  private static final String IMAGE = "aerospike:ce-8.1.2.0";
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 300);
+  private final SpecBuilder spec = env.user().spec();
+  private final SimulatedClient client =
+      new ClientLoad(env, "test", RECORDS, TIMEOUT, "load").client();
+
+  @Test
+  void restartThatFitsHasAFigureForEachStep() {
+    start(3, 30);
+    spec.image(IMAGE);
+
+    List<Assessment> steps = requireCompletion().forecast().steps().known().orElseThrow();
+
+    assertThat(steps).hasSize(6);
+    assertThat(steps.getFirst().forecast().peaks())
+        .filteredOn(usage -> usage.limit() == Limit.USED)
+        .singleElement()
+        .satisfies(usage -> assertThat(usage.percent()).isBetween(45L, 48L));
+  }
+
+  @Test
+  void restartWithoutRoomWaits() {
+    start(3, 50);
+    spec.image(IMAGE);
+    requireWait(Reason.INSUFFICIENT_CAPACITY, "demo-0-2");
+  }
+
+  @Test
+  void newPodsComeBeforeRestarts() {
+    start(3, 50);
+    spec.image(IMAGE).size(4);
+    requireCompletion();
+  }
+
+  @Test
+  void limitIsRaisedBeforeRestarts() {
+    start(3, 50);
+    spec.image(IMAGE)
+        .storageEngine(engine(DATA_SIZE).with("stop-writes-used-pct", JsonValue.of(85)));
+    requireCompletion();
+  }
+
+  @Test
+  void onlyTheSecondRemovalWaits() {
+    start(4, 38);
+    spec.size(2);
+    ChangePreview preview = plan();
+    StringWriter text = new StringWriter();
+    PlanPrinter.live(preview, env.engine().now())
+        .printConclusion(new TextWriter(new PrintWriter(text), 100));
+    PlanDocument document = new PlanDocument();
+    document.add(preview);
+
+    assertThat(text.toString())
+        .containsSubsequence(
+            "without demo-0-3",
+            "stop-writes-used-pct is 70",
+            "without demo-0-2",
+            "!",
+            "verdict: WOULD WAIT");
+    assertThat(document.toJson().objects("clusters").flatMap(one -> one.objects("forecast")))
+        .extracting(step -> step.objects("limits").anyMatch(limit -> limit.isTrue("reached")))
+        .containsExactly(false, true);
+    requireWait(Reason.INSUFFICIENT_CAPACITY, "demo-0-2");
+  }
+
+  @Test
+  void restartsMakeRoomForRemovals() {
+    start(4, 38);
+    spec.size(2).storageEngine(engine(2 * DATA_SIZE));
+    requireCompletion();
+  }
+
+  @Test
+  void thirdReplicaWithoutRoomWaits() {
+    start(3, 50);
+    spec.replicationFactor(3);
+    requireWait(Reason.INSUFFICIENT_CAPACITY, "");
+  }
+
+  @Test
+  void lowerEvictionThresholdCouldLoseData() {
+    spec.override(evictingAt(60));
+    start(3, 30);
+    client.write("expired", "value", env.engine().now().toEpochMilli(), Duration.ofSeconds(1));
+    client.write("expiring", "value", env.engine().now().toEpochMilli(), Duration.ofDays(1));
+    env.engine().run(Duration.ofMinutes(2));
+    spec.override(evictingAt(6));
+
+    assertThat(plan().verdict()).isEqualTo(PlanVerdict.COULD_LOSE_DATA);
+    requireWait(Reason.SPEC_WOULD_LOSE_DATA, "");
+  }
+
+  @Test
+  void limitThatIsRaisedTooLittleWaits() {
+    start(2, 76);
+    spec.storageEngine(engine(DATA_SIZE).with("stop-writes-used-pct", JsonValue.of(72)));
+    requireWait(Reason.STOP_WRITES, "demo-0-1");
+  }
+
+  @Test
+  void restartOfFullNodeGivesUpService() {
+    start(3, 74);
+    spec.storageEngine(engine(4 * DATA_SIZE));
+
+    assertThat(requireCompletion().risks())
+        .extracting(ChangeRisk::type)
+        .containsExactly(ChangeRisk.Type.DOWNTIME);
+  }
+
+  @Test
+  void restartOfOnlyReplicaWaits() {
+    spec.replicationFactor(1);
+    start(2, 10);
+    spec.image(IMAGE);
+    requireWait(Reason.LAST_REPLICA, "demo-0-1");
+  }
+
+  @Test
+  void canaryWaits() {
+    start(2, 10);
+    spec.override(
+        spec.image(IMAGE).build().with("lifecycle", JsonObject.of("canary", JsonValue.of(true))));
+    requireWait(Reason.AWAITING_CANARY_APPROVAL, "demo-0-0");
+  }
+
+  private void start(int size, int percentFull) {
+    spec.size(size).storageEngine(engine(DATA_SIZE));
+    env.operator().start();
+    env.user().applySpec();
+    assertThat(env.engine().runUntil(this::isComplete, TIMEOUT)).isTrue();
+
+    for (int key = 0; key < RECORDS; key++) {
+      client.write("key-" + key, "value", env.engine().now().toEpochMilli());
+    }
+    env.aerospike()
+        .mesh()
+        .setRecordBytes(DATA_SIZE * size * percentFull / 100 / RECORDS / spec.replicationFactor());
+    env.engine().run(Duration.ofMinutes(2));
+  }
+
+  private ChangePreview requireCompletion() {
+    ChangePreview preview = plan();
+    env.user().applySpec();
+    assertThat(env.engine().runUntil(this::isComplete, TIMEOUT))
+        .as(() -> status().phaseReason() + "; planned: " + preview.forecast().waits())
+        .isTrue();
+    assertThat(preview.forecast().waits()).isEmpty();
+    assertThat(preview.verdict()).isEqualTo(PlanVerdict.WOULD_PROCEED);
+    return preview;
+  }
+
+  private void requireWait(Reason reason, String pod) {
+    ChangePreview preview = plan();
+    env.user().applySpec();
+    assertThat(env.engine().runUntil(() -> status().problem(reason).isPresent(), TIMEOUT))
+        .as(() -> status().phaseReason())
+        .isTrue();
+    Problem reported = status().problem(reason).orElseThrow();
+    assertThat(reported.subject()).isEqualTo(pod);
+    assertThat(preview.forecast().waits()).first().matches(reported::isSameAs);
+    assertThat(preview.verdict()).isIn(PlanVerdict.WOULD_WAIT, PlanVerdict.COULD_LOSE_DATA);
+  }
+
+  private ChangePreview plan() {
+    OperatorProcess ports =
+        new OperatorProcess(
+            env.engine(), env.kubernetes(), env.aerospike(), new SimulatedLease(), _ -> {});
+    env.engine().run(Duration.ofSeconds(1));
+    return new PlanCluster(
+            new ReconcilePlanner("tested", CircuitBreakerConfig.DEFAULT),
+            ports.observer(),
+            ports.templates(),
+            ports.infoReader(),
+            ports.commander(),
+            ports.time())
+        .plan(SimulationEnvironment.CLUSTER, ClusterSpec.read(spec.build()))
+        .known()
+        .orElseThrow();
+  }
+
+  private static JsonObject evictingAt(int percent) {
+    JsonObject whole =
+        new SpecBuilder()
+            .size(3)
+            .storageEngine(engine(DATA_SIZE).with("evict-used-pct", JsonValue.of(percent)))
+            .build();
+    JsonObject config = whole.map("aerospikeConfig");
+    JsonObject namespace =
+        config.list("namespaces").maps().getFirst().with("nsup-period", JsonValue.of(60));
+    return whole.with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace)));
+  }
+
+  private static JsonObject engine(long bytes) {
+    return JsonObject.build().put("data-size", bytes).build();
+  }
+
+  private boolean isComplete() {
+    return status().phase().equals(Optional.of(ClusterPhase.COMPLETED))
+        && status().observedGeneration() == env.user().cluster().orElseThrow().generation();
+  }
+
+  private ClusterStatus status() {
+    return env.user().cluster().orElseThrow().clusterStatus();
+  }
+}

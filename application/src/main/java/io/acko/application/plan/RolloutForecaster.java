@@ -1,0 +1,175 @@
+package io.acko.application.plan;
+
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.checks.LaterDisruption;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds the capacity, the waits and the evictions of a change. The operator's next reconciles say
+ * whether it accepts the spec, and {@link RolloutWalk} covers the later steps.
+ */
+public final class RolloutForecaster {
+  private final List<ReconcileDecision> decisions;
+  private final SafetyContext context;
+  private final List<PodImpact> pods;
+  private final List<ConfigChangeImpact> configuration;
+
+  /** Takes the first reconciles with the proposed spec, of which there is at least one. */
+  public RolloutForecaster(
+      List<ReconcileDecision> decisions,
+      List<PodImpact> pods,
+      List<ConfigChangeImpact> configuration) {
+    ReconcileDecision next = decisions.getFirst();
+    this.decisions = decisions;
+    this.context = SafetyContext.of(next.observed(), next.stateAlways(), next.at());
+    this.pods = pods;
+    this.configuration = configuration;
+  }
+
+  /** Returns the forecast for a new cluster or a rejected spec, which affect no records. */
+  public static RolloutForecast withoutSteps(ReconcileDecision next) {
+    return new RolloutForecast(new Reading.Known<>(List.of()), waits(next).toList(), List.of());
+  }
+
+  /** Returns the forecast for a change from the stored spec. */
+  public RolloutForecast from(ClusterSpec stored, boolean simulated) {
+    Reading<ClusterCapacity> usage =
+        simulated
+            ? new Reading.Unknown<>("the simulated cluster has none of your records")
+            : measure();
+    RolloutWalk walk = new RolloutWalk(context, pods, usage.known());
+    walk.run(configuration);
+    List<Problem> waits = new ArrayList<>();
+    decisions.stream()
+        .flatMap(RolloutForecaster::waits)
+        .filter(wait -> !isJudgedLater(wait))
+        .forEach(waits::add);
+    waits.addAll(failingPods());
+    waits.addAll(walk.waits());
+    List<ChangeRisk> risks = new ArrayList<>(walk.downtime());
+    walk.steps().forEach(step -> risks.addAll(risks(step)));
+    if (usage.known().isEmpty()) {
+      risks.addAll(possibleEvictions(stored));
+    }
+    return new RolloutForecast(
+        dependsOnUsage() ? usage.map(_ -> walk.steps()) : new Reading.Known<>(List.of()),
+        firstOfEach(waits, Problem::reason),
+        firstOfEach(risks, risk -> List.of(risk.type(), risk.where())));
+  }
+
+  /** The operator may reach a node that this process does not, and then sees other figures. */
+  private Reading<ClusterCapacity> measure() {
+    List<String> silent =
+        context.members().stream()
+            .filter(pod -> context.isServing(pod) && context.node(pod).known().isEmpty())
+            .toList();
+    return silent.isEmpty()
+        ? ClusterCapacity.of(context.observed(), context.members(), context.now())
+        : new Reading.Unknown<>(String.join(", ", silent) + " did not respond to this machine");
+  }
+
+  private boolean dependsOnUsage() {
+    return pods.stream().anyMatch(pod -> pod.stops() || pod.action() == PodImpact.Action.CREATE)
+        || configuration.stream()
+            .flatMap(impact -> impact.change().stream())
+            .flatMap(all -> all.changes().stream())
+            .anyMatch(change -> change.path().startsWith("namespace "));
+  }
+
+  private static Stream<Problem> waits(ReconcileDecision decision) {
+    return switch (decision.mode()) {
+      case ReconcileMode.Active(List<WaitReason> waits) ->
+          waits.stream()
+              .map(WaitReason::problem)
+              .filter(
+                  wait -> wait.needsPerson() || wait.reason() == Reason.AWAITING_CANARY_APPROVAL);
+      case ReconcileMode.Paused _ ->
+          Stream.of(new Problem(Reason.PAUSED, "Nothing is applied until spec.paused is false"));
+      case ReconcileMode.Deleting _ ->
+          Stream.of(
+              new Problem(
+                  Reason.PAUSED, "Nothing is applied, because the cluster is being deleted"));
+      case ReconcileMode.BreakerBlocked _ ->
+          decision.observed().status().problems().stream()
+              .filter(problem -> problem.is(Category.BREAKER_OPEN));
+      case ReconcileMode.Invalid _ -> Stream.empty();
+    };
+  }
+
+  /** A reconcile also reports a removal that does not fit yet, but will after the earlier steps. */
+  private boolean isJudgedLater(Problem wait) {
+    return LaterDisruption.judges(wait.reason()) && wait.subjects().stream().anyMatch(this::stops);
+  }
+
+  /** No pod is stopped while another one fails, and the change repairs only those that it stops. */
+  private List<Problem> failingPods() {
+    if (pods.stream().noneMatch(pod -> pod.stops() && context.isServing(pod.pod()))) {
+      return List.of();
+    }
+    return context.observed().status().problems().stream()
+        .filter(problem -> problem.needsPerson() && problem.concernsPod())
+        .filter(problem -> context.members().contains(problem.subject()))
+        .filter(problem -> !context.isServing(problem.subject()) && !stops(problem.subject()))
+        .toList();
+  }
+
+  private boolean stops(String name) {
+    return pods.stream().anyMatch(pod -> pod.stops() && pod.pod().equals(name));
+  }
+
+  private List<ChangeRisk> risks(Assessment step) {
+    List<ChangeRisk> risks = new ArrayList<>();
+    for (Usage breach : step.breaches()) {
+      String where = "namespace " + breach.namespace();
+      String figure = step.situation() + ": it would " + breach.describe();
+      boolean isAllowedLimit =
+          step.change() == Assessment.Change.LIMITS
+              && context.dataLossOverride().covered().contains(breach.namespace());
+      if (breach.evicts() && !isCache(breach.namespace())) {
+        risks.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, where, "evicts records " + figure));
+      } else if (!breach.evicts() && isAllowedLimit) {
+        risks.add(new ChangeRisk(ChangeRisk.Type.DOWNTIME, where, "rejects writes " + figure));
+      }
+    }
+    return risks;
+  }
+
+  private List<ChangeRisk> possibleEvictions(ClusterSpec stored) {
+    return ClusterCapacity.evictingSooner(stored, context.spec(), context.observed().names())
+        .stream()
+        .filter(name -> !isCache(name))
+        .map(
+            name ->
+                new ChangeRisk(
+                    ChangeRisk.Type.DATA_LOSS,
+                    "namespace " + name,
+                    "evicts sooner with the new size, threshold or replication factor, and its usage is unknown"))
+        .toList();
+  }
+
+  private boolean isCache(String namespace) {
+    return context.dataLossOverride().caches().contains(namespace);
+  }
+
+  private static <T, K> List<T> firstOfEach(List<T> all, Function<T, K> key) {
+    Map<K, T> first = new LinkedHashMap<>();
+    all.forEach(one -> first.putIfAbsent(key.apply(one), one));
+    return List.copyOf(first.values());
+  }
+}

@@ -1,0 +1,240 @@
+package io.acko.application.plan;
+
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.NodeCapacity;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.checks.CanaryRollout;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.LaterDisruption;
+import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SingleNodeScaleDown;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import io.acko.domain.status.RestartReason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Goes through a change in the order of the reconcile pipeline. Each step starts from the capacity
+ * that the earlier ones leave, and is judged by the operator's own checks.
+ */
+final class RolloutWalk {
+  private final SafetyContext context;
+  private final List<PodImpact> pods;
+  private final List<Assessment> steps = new ArrayList<>();
+  private final List<Problem> waits = new ArrayList<>();
+  private final List<ChangeRisk> downtime = new ArrayList<>();
+  private Optional<ClusterCapacity> capacity;
+
+  /** Without a capacity, only the checks that need none are run. */
+  RolloutWalk(SafetyContext context, List<PodImpact> pods, Optional<ClusterCapacity> capacity) {
+    this.context = context;
+    this.pods = pods;
+    this.capacity = capacity;
+  }
+
+  void run(List<ConfigChangeImpact> configuration) {
+    capacity.ifPresent(cluster -> steps.addAll(new CapacityFacts(context, cluster).ofLimits()));
+    if (SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())) {
+      removals().forEach(this::remove);
+      changeRunningNodes(configuration);
+      restarts().forEach(this::restart);
+      return;
+    }
+    changeRunningNodes(configuration);
+    restarts().stream().filter(this::isOutdated).forEach(this::restart);
+    List<String> hibernated = pods(PodImpact.Action.HIBERNATE);
+    if (!hibernated.isEmpty()) {
+      disrupt("Hibernation", DisruptionRequest.hibernate(hibernated));
+    }
+    removals().forEach(this::remove);
+    // A restart on demand comes after every change of the spec.
+    restarts().stream().filter(pod -> !isOutdated(pod)).forEach(this::restart);
+  }
+
+  List<Assessment> steps() {
+    return List.copyOf(steps);
+  }
+
+  List<Problem> waits() {
+    return List.copyOf(waits);
+  }
+
+  List<ChangeRisk> downtime() {
+    return List.copyOf(downtime);
+  }
+
+  private void changeRunningNodes(List<ConfigChangeImpact> configuration) {
+    capacity = capacity.map(this::setFactors).map(this::scaleUp);
+    for (ConfigChangeImpact impact : configuration) {
+      capacity =
+          capacity.map(
+              cluster ->
+                  cluster.with(
+                      cluster.layout().with(impact.pods(), node -> reconfigured(node, impact))));
+    }
+  }
+
+  private ClusterCapacity setFactors(ClusterCapacity cluster) {
+    Assessment step = new CapacityFacts(context, cluster).ofReplicas();
+    Map<String, Integer> factors = step.after().replicas();
+    if (factors.entrySet().containsAll(cluster.layout().replicas().entrySet())) {
+      return cluster;
+    }
+    steps.add(step);
+    return cluster.with(cluster.layout().withReplicas(factors));
+  }
+
+  /** Adds the missing pods, as far as the limit on the cluster size allows. */
+  private ClusterCapacity scaleUp(ClusterCapacity cluster) {
+    List<String> added =
+        pods(PodImpact.Action.CREATE).stream()
+            .filter(pod -> cluster.layout().node(pod).isEmpty())
+            .limit(Math.max(0, ClusterSpec.MAX_SIZE - cluster.layout().nodes().size()))
+            .toList();
+    if (added.isEmpty()) {
+      return cluster;
+    }
+    Assessment step =
+        cluster
+            .with(cluster.layout().withMore(added).with(added, this::created))
+            .starting(added, node -> node.restarted(List.of()));
+    // The operator removes an eviction cutoff first, or its next reconcile reports why it waits.
+    for (Usage breach : step.breaches()) {
+      if (breach.limit() == Limit.EVICTION_CUTOFF
+          && !context.dataLossOverride().covers(breach.namespace())) {
+        step = step.withoutCutoff(breach.namespace());
+      }
+    }
+    steps.add(step);
+    return step.completed();
+  }
+
+  private NodeCapacity created(NodeCapacity node) {
+    ObjectNames names = context.observed().names();
+    Rack rack =
+        context.spec().racks().stream()
+            .filter(one -> node.pod().startsWith(names.statefulSet(one.id()).name() + "-"))
+            .findFirst()
+            .orElseThrow();
+    return node.asSpecified(context.spec(), rack, names);
+  }
+
+  private NodeCapacity reconfigured(NodeCapacity node, ConfigChangeImpact impact) {
+    boolean whole = impact.avoidsRestart() && !restarts().contains(node.pod());
+    List<DynamicSetting> settings =
+        impact
+            .running()
+            .flatMap(update -> DynamicConfigPlan.settings(context.observed(), update, whole))
+            .orElse(List.of());
+    NodeCapacity changed = node;
+    for (DynamicSetting setting : settings) {
+      changed = changed.with(setting);
+    }
+    return changed;
+  }
+
+  /** The operator shrinks a batch until it fits, so single pods decide whether it waits. */
+  private void restart(String pod) {
+    boolean followsUpdatedPod =
+        !restarts().getFirst().equals(pod) || !pods(PodImpact.Action.CREATE).isEmpty();
+    if (followsUpdatedPod && CanaryRollout.willPause(context, pod)) {
+      waits.add(
+          new Problem(
+              Reason.AWAITING_CANARY_APPROVAL,
+              pod,
+              "Restart of "
+                  + pod
+                  + ": spec.lifecycle.canary pauses the rollout after its first pod; acko status then shows the command that approves it"));
+    }
+    disrupt(
+        "Restart of " + pod,
+        context.isServing(pod)
+            ? DisruptionRequest.restart(List.of(pod), RestartReason.CONFIG_CHANGED)
+            : DisruptionRequest.repair(pod, RestartReason.CONFIG_CHANGED));
+  }
+
+  private void remove(String pod) {
+    RackStatefulSet set = statefulSet(pod);
+    disrupt(
+        "Removal of " + pod,
+        DisruptionRequest.scaleDown(set.name(), set.pods().indexOf(pod) + 1, pod));
+    capacity = capacity.map(this::scaleUp);
+  }
+
+  private void disrupt(String description, DisruptionRequest request) {
+    SafetyContext judged = context.with(Effect.of(request, context));
+    LaterDisruption disruption = new LaterDisruption(judged, capacity);
+    for (FailedSafetyCheck blocker : disruption.blockers()) {
+      waits.add(
+          new Problem(
+              blocker.check().reason(),
+              String.join(", ", request.pods()),
+              description + ": " + blocker.message()));
+    }
+    for (Assessment step : disruption.acceptedStopWrites()) {
+      step.breaches(Limit.Outcome.STOPS_WRITES)
+          .forEach(
+              (name, breach) ->
+                  downtime.add(
+                      new ChangeRisk(
+                          ChangeRisk.Type.DOWNTIME,
+                          "namespace " + name,
+                          "rejects writes %s: it would %s. The restart adds room, so the operator does not wait"
+                              .formatted(step.situation(), breach.describe()))));
+    }
+    if (capacity.isEmpty()) {
+      return;
+    }
+    List<Assessment> effects = new CapacityFacts(judged, capacity.get()).ofEffect();
+    if (disruption.needsRoom()) {
+      steps.addAll(effects);
+    }
+    capacity = Optional.of(effects.getLast().completed());
+  }
+
+  /** Racks in the order of the spec, in each the highest ordinal first. */
+  private List<String> restarts() {
+    return context.topology().statefulSets().stream()
+        .flatMap(set -> set.pods().reversed().stream())
+        .filter(pods(PodImpact.Action.RESTART)::contains)
+        .toList();
+  }
+
+  /** The rack with the largest surplus loses its last pod first. */
+  private List<String> removals() {
+    return context.topology().pods().stream()
+        .filter(pods(PodImpact.Action.REMOVE)::contains)
+        .sorted(
+            Comparator.comparingInt(
+                pod -> statefulSet(pod).target() - statefulSet(pod).pods().indexOf(pod)))
+        .toList();
+  }
+
+  private boolean isOutdated(String pod) {
+    return !context.revisions().isCurrent(pod)
+        || !statefulSet(pod).hasTemplateOf(context.observed().resource());
+  }
+
+  private RackStatefulSet statefulSet(String pod) {
+    return context.topology().forPod(pod).orElseThrow();
+  }
+
+  private List<String> pods(PodImpact.Action action) {
+    return pods.stream().filter(pod -> pod.action() == action).map(PodImpact::pod).toList();
+  }
+}

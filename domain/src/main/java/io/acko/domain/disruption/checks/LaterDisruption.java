@@ -1,0 +1,108 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.FullNodes;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Judges a disruption that follows other steps of a change, for {@code acko plan}. It runs only the
+ * checks whose failure lasts until a person acts.
+ */
+public final class LaterDisruption {
+  private static final Set<SafetyCheck> LASTING =
+      Set.of(
+          SafetyCheck.UNREADY_POD_IGNORABLE,
+          SafetyCheck.NO_STOP_WRITES,
+          SafetyCheck.NO_CLOCK_SKEW,
+          SafetyCheck.REPLICA_AVAILABLE,
+          SafetyCheck.REPLICAS_COMPLETE,
+          SafetyCheck.NO_RECORDS_EVICTED,
+          SafetyCheck.DATA_PERSISTED,
+          SafetyCheck.METADATA_PERSISTED,
+          SafetyCheck.RESUMABLE,
+          SafetyCheck.ENOUGH_CAPACITY);
+
+  private final SafetyContext context;
+  private final Optional<ClusterCapacity> capacity;
+  private final List<Assessment> assessments;
+
+  /**
+   * Prepares the checks for the effect of the context.
+   *
+   * @param capacity the cluster after the earlier steps; empty if its usage is unknown
+   */
+  public LaterDisruption(SafetyContext context, Optional<ClusterCapacity> capacity) {
+    this.context = context;
+    this.capacity = capacity;
+    this.assessments =
+        capacity
+            .map(cluster -> cluster.acceptingEvictions(context.dataLossOverride()::covers))
+            .map(cluster -> new CapacityFacts(context, cluster).ofEffect())
+            .orElse(List.of());
+  }
+
+  /** Returns whether {@link #blockers} can report this reason. */
+  public static boolean judges(Reason reason) {
+    return LASTING.stream().anyMatch(check -> check.reason() == reason);
+  }
+
+  /** Returns the failed checks, in reporting order. */
+  public List<FailedSafetyCheck> blockers() {
+    return Invariants.requiredFor(context.effect()).stream()
+        .filter(check -> LASTING.contains(check) && !isResolvedEarlier(check))
+        .flatMap(check -> failures(check).stream().map(text -> new FailedSafetyCheck(check, text)))
+        .toList();
+  }
+
+  /** Returns whether the forecast applies. It does not to the repair of a pod that is down. */
+  public boolean needsRoom() {
+    return Invariants.requiredFor(context.effect()).contains(SafetyCheck.ENOUGH_CAPACITY);
+  }
+
+  /** Returns the forecasts in which writes stop, and for which the operator does not wait. */
+  public List<Assessment> acceptedStopWrites() {
+    return assessments.stream()
+        .filter(step -> needsRoom() && !step.breaches(Limit.Outcome.STOPS_WRITES).isEmpty())
+        .filter(step -> CapacityChecks.mayStopWrites(context, step, hasFullNode()))
+        .toList();
+  }
+
+  private List<String> failures(SafetyCheck check) {
+    if (check == SafetyCheck.NO_RECORDS_EVICTED) {
+      return CapacityChecks.checkNoRecordsEvicted(context, assessments);
+    }
+    if (check == SafetyCheck.ENOUGH_CAPACITY) {
+      return CapacityChecks.checkCapacity(context, assessments, hasFullNode());
+    }
+    if (check == SafetyCheck.NO_STOP_WRITES && capacity.isPresent()) {
+      return CapacityChecks.checkNoStopWrites(
+          context, () -> FullNodes.addsRoom(context, capacity.get().layout()));
+    }
+    return check.run(context).stream().map(FailedSafetyCheck::message).toList();
+  }
+
+  /** Earlier steps add room and set the replication factors, and absent nodes return first. */
+  private boolean isResolvedEarlier(SafetyCheck check) {
+    if (check == SafetyCheck.NO_STOP_WRITES) {
+      return !hasFullNode();
+    }
+    return check == SafetyCheck.REPLICA_AVAILABLE
+        && !(context.operatorState().disruption().lostNodes().isEmpty()
+            && NamespaceHealthChecks.checkReplicationFactorUnchanged(context).isEmpty());
+  }
+
+  private boolean hasFullNode() {
+    boolean hasRoom =
+        capacity.isPresent()
+            && capacity.get().forecast().reached().stream().allMatch(Usage::evicts);
+    return !hasRoom && !FullNodes.of(context).isEmpty();
+  }
+}
