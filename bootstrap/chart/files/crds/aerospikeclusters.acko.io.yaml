@@ -6463,7 +6463,7 @@ spec:
                       format: "int64"
                       type: "integer"
                     peakOccupiedBytes:
-                      description: "Most disk space that a node has occupied, in bytes.\
+                      description: "Most disk space that a copy has occupied, in bytes.\
                         \ It limits the deleted records that a cold start can load."
                       format: "int64"
                       type: "integer"

@@ -1,5 +1,6 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The records of a cluster and the nodes that hold them. Each kind of change has one method.
@@ -37,9 +39,16 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
    */
   public static List<String> evictingSooner(
       ClusterSpec before, ClusterSpec after, ObjectNames names) {
-    List<Usage> earlier = thresholds(before, before.size(), names);
-    return thresholds(after, before.size(), names).stream()
-        .filter(usage -> ReplicationFactors.of(before).namespaces().contains(usage.namespace()))
+    return evictingSooner(blocks(before, names), before.size(), after, names);
+  }
+
+  /** The same for the namespace blocks with which this many servers ran. */
+  public static List<String> evictingSooner(
+      List<ConfBlock> before, int size, ClusterSpec after, ObjectNames names) {
+    List<Usage> earlier = before.stream().flatMap(block -> thresholds(block, size)).toList();
+    return blocks(after, names).stream()
+        .filter(block -> before.stream().anyMatch(old -> old.label().equals(block.label())))
+        .flatMap(block -> thresholds(block, size))
         .filter(
             usage ->
                 earlier.stream()
@@ -49,31 +58,27 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
         .toList();
   }
 
-  /** Returns the part of each eviction threshold that one record takes, in each rack. */
-  private static List<Usage> thresholds(ClusterSpec spec, int size, ObjectNames names) {
-    SortedMap<String, Load> shares = new TreeMap<>();
-    SortedMap<String, NodeStorage> storage = new TreeMap<>();
-    ReplicationFactors.of(spec)
-        .byNamespace()
-        .forEach(
-            (name, factor) -> {
-              shares.put(
-                  name,
-                  Load.of(/* records= */ 1, /* dataBytes= */ 1).times(Math.min(factor, size)));
-              storage.put(name, NodeStorage.empty(NamespaceLimits.UNMEASURED));
-            });
+  private static List<ConfBlock> blocks(ClusterSpec spec, ObjectNames names) {
+    return spec.racks().stream()
+        .flatMap(rack -> NamespaceLimits.blocks(spec, rack, names).values().stream())
+        .toList();
+  }
+
+  /** Returns the part of each eviction threshold that one record takes. */
+  private static Stream<Usage> thresholds(ConfBlock namespace, int size) {
+    String name = String.join("", namespace.label());
+    Load share =
+        Load.of(/* records= */ 1, /* dataBytes= */ 1)
+            .times(Math.min(ReplicationFactors.factorOf(namespace), size));
+    NodeStorage storage = NodeStorage.empty(NamespaceLimits.UNMEASURED.configuredBy(namespace));
     NodeCapacity node =
         new NodeCapacity(
             "any",
             new Reading.Unknown<>("not reported"),
-            storage,
+            Map.of(name, storage),
             new NodeMemory(0, 0, 0),
             /* starts= */ true);
-    return spec.racks().stream()
-        .flatMap(
-            rack -> new NodeForecast(node.asSpecified(spec, rack, names), shares).usages().stream())
-        .filter(Usage::evicts)
-        .toList();
+    return new NodeForecast(node, Map.of(name, share)).usages().stream().filter(Usage::evicts);
   }
 
   /** Returns the forecast without a change. */

@@ -188,11 +188,13 @@ final class Measurement {
     if (limits.medium() == NamespaceLimits.Medium.MEMORY) {
       return new NodeStorage(limits, overhead, 0, 0);
     }
-    long peak =
-        Math.max(
-            usage.occupiedBytes(), status(name).map(NamespaceStatus::peakOccupiedBytes).orElse(0L));
+    // A cold start does not load the partitions that the node has given to new nodes.
+    double peakShare =
+        namespace.share() * status(name).map(NamespaceStatus::peakOccupiedBytes).orElse(0L);
+    double peak = Math.max((double) usage.occupiedBytes(), peakShare);
     double room =
-        Math.max(0, Math.min(peak, limits.totalBytes()) - limits.leastOverheadBytes() - used);
+        Math.max(
+            0, Math.min(peak, (double) limits.totalBytes()) - limits.leastOverheadBytes() - used);
     ObservedContents contents = usage.contents();
     double recordBytes = value(namespace.objects()) > 0 ? used / value(namespace.objects()) : room;
     // Only the master counts a delete, and no statistic counts truncated records.

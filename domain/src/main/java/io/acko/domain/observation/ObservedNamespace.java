@@ -34,4 +34,12 @@ public record ObservedNamespace(
   public boolean isFull() {
     return stopWrites.is(true) || storage.hasAtMostWritableBlocks(0);
   }
+
+  /** Returns the part of one copy of all records that a node holds on average; 1 if unknown. */
+  public double share() {
+    int replicas = replicationFactor.known().orElse(0);
+    return replicas == 0
+        ? 1
+        : (double) replicas / Math.max(replicas, clusterSize.known().orElse(0));
+  }
 }

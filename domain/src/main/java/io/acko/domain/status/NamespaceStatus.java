@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param records the records of the whole cluster without their replicas; follows the servers in
  *     steps
  * @param migratingPartitions what all nodes together have left to send or receive
- * @param peakOccupiedBytes the most disk that a node has occupied in a stable cluster, in steps
+ * @param peakOccupiedBytes the most disk that one copy of all records has occupied in a stable
+ *     cluster, in steps
  */
 public record NamespaceStatus(
     int usedPercent,

@@ -74,6 +74,12 @@ public final class CapacityFacts {
     boolean refused =
         context.observed().status().problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
     ClusterCapacity judged = refused ? cluster.grownBy(HYSTERESIS) : cluster;
+    Assessment withRecords = judged.starting(pods, node -> node.restarted(List.of()));
+    // Every reconcile asks this for each pod, and finding the emptied storage parses the spec.
+    if (withRecords.breaches().isEmpty()) {
+      return List.of(judged.whileAway(pods), withRecords);
+    }
+
     Set<String> emptied =
         NonPersistentNamespaces.namespaces(context.spec(), context.observed().names());
     return List.of(judged.whileAway(pods), judged.starting(pods, node -> node.restarted(emptied)));

@@ -1,5 +1,7 @@
 package io.acko.domain.policy.safety;
 
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Usage;
@@ -59,19 +61,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   /** A cluster that does not serve may need the spec, so only what cannot be undone waits. */
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
     ClusterResource resource = context.resource();
-    Optional<ClusterSpec> applied = resource.appliedSpec();
-    if (applied.isEmpty()) {
-      return new PolicyResult.InSync();
-    }
-    ClusterSpec inEffect =
-        resource.status().lastValidSpec().map(ClusterSpec::read).orElse(applied.get());
-    List<String> names =
-        new ArrayList<>(ClusterCapacity.evictingSooner(inEffect, context.spec(), context.names()));
-    // A revert may be what lets the servers start.
-    names.retainAll(ClusterCapacity.evictingSooner(applied.get(), context.spec(), context.names()));
-    if (context.observed().startedServers().isEmpty()) {
-      names.removeAll(NonPersistentNamespaces.namespaces(applied.get(), context.names()));
-    }
+    List<String> names = new ArrayList<>(evictingSooner(context));
     DataLossOverride consent = DataLossOverride.of(resource);
     names.removeIf(consent::covers);
     if (names.isEmpty()) {
@@ -82,5 +72,38 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
         NOT_APPLIED
             + "namespace %s may evict records with the new size, threshold or replication factor, and %s. Revert that edit until the cluster runs or, %s"
                 .formatted(names.getFirst(), why, consent.hint(names)));
+  }
+
+  private static List<String> evictingSooner(ReconcileContext context) {
+    ClusterResource resource = context.resource();
+    Optional<ClusterSpec> applied = resource.appliedSpec();
+    if (applied.isEmpty()) {
+      return evictingSoonerThanConfigMaps(context);
+    }
+    ClusterSpec inEffect =
+        resource.status().lastValidSpec().map(ClusterSpec::read).orElse(applied.get());
+    List<String> names =
+        new ArrayList<>(ClusterCapacity.evictingSooner(inEffect, context.spec(), context.names()));
+    // A revert may be what lets the servers start.
+    names.retainAll(ClusterCapacity.evictingSooner(applied.get(), context.spec(), context.names()));
+    if (context.observed().startedServers().isEmpty()) {
+      names.removeAll(NonPersistentNamespaces.namespaces(applied.get(), context.names()));
+    }
+    return names;
+  }
+
+  /** Without a status, only the ConfigMaps show how a hibernated cluster ran. */
+  private static List<String> evictingSoonerThanConfigMaps(ReconcileContext context) {
+    if (context.operatorState().hibernation().isEmpty()) {
+      return List.of();
+    }
+    List<ConfBlock> namespaces =
+        context.topology().statefulSets().stream()
+            .flatMap(set -> context.observed().configMapEntry(set.id(), "aerospike.conf").stream())
+            .flatMap(text -> ConfParser.parse(text).known().stream())
+            .flatMap(conf -> conf.blocks("namespace").stream())
+            .toList();
+    return ClusterCapacity.evictingSooner(
+        namespaces, ClusterSpec.MAX_SIZE, context.spec(), context.names());
   }
 }

@@ -138,10 +138,11 @@ public final class NamespaceStatusCalculator {
     for (Node node : nodes) {
       ObservedStorageUsage storage = node.storage();
       long step = storage.totalBytes().known().orElse(0L) * USAGE_STEP / 100;
+      double share = node.namespace().share();
       if (storage.files() + storage.devices() > 0
           && node.used() > 0
-          && storage.occupiedBytes() >= peak + step) {
-        peak = storage.occupiedBytes();
+          && storage.occupiedBytes() >= peak * share + step) {
+        peak = Math.round(storage.occupiedBytes() / share);
       }
     }
     return peak;

@@ -53,11 +53,12 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   private static ReplicationFactors of(List<ConfBlock> namespaces) {
     SortedMap<String, Integer> factors = new TreeMap<>();
     namespaces.forEach(
-        namespace -> factors.put(String.join(" ", namespace.label()), factor(namespace)));
+        namespace -> factors.put(String.join(" ", namespace.label()), factorOf(namespace)));
     return new ReplicationFactors(factors);
   }
 
-  private static int factor(ConfBlock namespace) {
+  /** Returns the factor in the block of a namespace. */
+  public static int factorOf(ConfBlock namespace) {
     return namespace
         .values(NAME)
         .filter(values -> values.size() == 1 && values.getFirst().matches("\\d{1,3}"))

@@ -26,7 +26,7 @@ record NamespaceStatusEntry(
     @JsonPropertyDescription("Partitions that the nodes have left to send or receive.")
         long migratingPartitions,
     @JsonPropertyDescription(
-            "Most disk space that a node has occupied, in bytes. It limits the deleted records that a cold start can load.")
+            "Most disk space that a copy has occupied, in bytes. It limits the deleted records that a cold start can load.")
         Optional<Long> peakOccupiedBytes) {
 
   static NamespaceStatusEntry of(NamespaceStatus status) {
