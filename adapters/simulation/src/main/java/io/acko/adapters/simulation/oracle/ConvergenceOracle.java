@@ -6,12 +6,14 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Checks that the cluster reaches and keeps the desired state once faults and edits stop. */
 public final class ConvergenceOracle implements Oracle {
   private final SimulationEngine engine;
   private final ObjectStore store;
   private final OracleViolations violations;
+  private IntPredicate lacksRoom = _ -> false;
   private long evaluatedVersion = -1;
   private Optional<String> difference = Optional.of("not evaluated yet");
 
@@ -20,6 +22,11 @@ public final class ConvergenceOracle implements Oracle {
     this.engine = engine;
     this.store = store;
     this.violations = violations;
+  }
+
+  /** Accepts a PDB that refuses a number of evictions for which the servers lack the room. */
+  public void allowRefusedDrainsWhile(IntPredicate serversLackRoom) {
+    lacksRoom = serversLackRoom;
   }
 
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
@@ -49,7 +56,7 @@ public final class ConvergenceOracle implements Oracle {
 
   private Optional<String> evaluate() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
-      Optional<String> missing = new ExpectedState(store, cluster).firstDifference();
+      Optional<String> missing = new ExpectedState(store, cluster).firstDifference(lacksRoom);
       if (missing.isPresent()) {
         return missing;
       }

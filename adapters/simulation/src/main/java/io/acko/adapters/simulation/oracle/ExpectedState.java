@@ -24,12 +24,14 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /** Compares the store with a cluster's spec, independently of the operator's policies. */
@@ -84,13 +86,13 @@ final class ExpectedState {
   }
 
   /** Returns the first difference from the desired state, if any. */
-  Optional<String> firstDifference() {
+  Optional<String> firstDifference(IntPredicate lacksRoom) {
     return resource()
         .or(this::objects)
         .or(this::network)
         .or(this::workload)
         .or(this::pods)
-        .or(this::budget)
+        .or(() -> budget(lacksRoom))
         .or(this::phase)
         .or(this::members);
   }
@@ -164,7 +166,10 @@ final class ExpectedState {
   }
 
   /** Requires that the PDB allows the evictions that the spec allows. */
-  private Optional<String> budget() {
+  private Optional<String> budget(IntPredicate lacksRoom) {
+    boolean explainsRefusal =
+        cluster.clusterStatus().problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
+
     int tolerated = ReplicationFactors.of(spec).evictable();
     JsonValue desired = spec.maxUnavailable().orElse(JsonValue.of(tolerated));
     return find(names.disruptionBudget())
@@ -173,6 +178,12 @@ final class ExpectedState {
         .filter(most -> !most.asText().equals(desired.asText()))
         // A lower value is correct if that many pods could hold all replicas.
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
+        .filter(
+            most ->
+                most.asInteger()
+                    .filter(
+                        n -> n < tolerated && (n > 0 || explainsRefusal) && lacksRoom.test(n + 1))
+                    .isEmpty())
         // With one replica on several nodes, every eviction loses writes.
         .filter(
             _ -> spec.size() == 1 || !ReplicationFactors.of(spec).byNamespace().containsValue(1))

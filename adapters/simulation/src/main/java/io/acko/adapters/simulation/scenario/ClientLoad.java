@@ -67,6 +67,15 @@ public final class ClientLoad {
     addNowAndThen();
   }
 
+  /** Like {@link #begin}, but the number of records stays the same. */
+  void beginUpdates() {
+    fill();
+    for (int key = 0; key < keys; key++) {
+      write("key-" + key);
+    }
+    rewrite();
+  }
+
   private void rewrite() {
     write("key-" + random.nextInt(keys));
     env.engine().after(pause, this::rewrite);

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.EnvironmentFaults.FaultType;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class DurabilityWorkload {
   private static final Duration DRAIN_TIME = Duration.ofMinutes(5);
   private static final int MAX_CHANGES = 6;
   private static final int MAX_POD_FAULTS = 4;
+  private static final int LOW_LIMIT_PERCENT = 2;
 
   /**
    * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
@@ -129,16 +131,30 @@ final class DurabilityWorkload {
     }
   }
 
-  /** Sometimes lowers the limit until the namespaces are in stop-writes, and raises it later. */
+  private boolean runsWithLowLimit() {
+    return env.user().isInPhase(ClusterPhase.COMPLETED)
+        && env.aerospike().mesh().running().stream()
+            .allMatch(
+                server ->
+                    server.setting("test", "storage-engine.stop-writes-used-pct")
+                        == LOW_LIMIT_PERCENT);
+  }
+
+  /** Sometimes lets the records grow past a low stop-writes limit, and raises that later. */
   private void fillNamespaces() {
     RandomStream capacity = engine.seed().stream("capacity");
     if (!scheduler.flag("cluster", "fills up", capacity.happens(0.15))
         || env.user().spec().hasStorageOverrides()) {
       return;
     }
-    env.aerospike().mesh().setRecordBytes(1L << 20);
-    env.user().spec().storageEngine(JsonObject.build().put("stop-writes-used-pct", 2).build());
+
+    env.user()
+        .spec()
+        .storageEngine(JsonObject.build().put("stop-writes-used-pct", LOW_LIMIT_PERCENT).build());
     env.user().applySpec();
+    // The operator holds back a limit that the records already exceed.
+    engine.runUntil(this::runsWithLowLimit, LENGTH);
+    env.aerospike().mesh().setRecordBytes(1L << 20);
     engine.after(
         scheduler.time(
             "workload", "full for", capacity.between(Duration.ofMinutes(4), LENGTH), LENGTH),

@@ -79,6 +79,13 @@ final class HistoryLoad {
     repeat();
   }
 
+  /** Starts a client that only updates records without a TTL, in place of {@link #begin}. */
+  void beginUpdates() {
+    started = true;
+    history.checkIfComplete();
+    load.beginUpdates();
+  }
+
   /** Writes records that outlive the run unless they are evicted. */
   void addEvictable(int count) {
     for (int i = 0; i < count; i++) {

@@ -17,6 +17,7 @@ import io.acko.adapters.simulation.oracle.EvictionOracle;
 import io.acko.adapters.simulation.oracle.ExemptionOracle;
 import io.acko.adapters.simulation.oracle.FaultToleranceOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
+import io.acko.adapters.simulation.oracle.FittingChangeOracle;
 import io.acko.adapters.simulation.oracle.HistoryOracle;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
 import io.acko.adapters.simulation.oracle.LastReplicaOracle;
@@ -34,6 +35,7 @@ import io.acko.adapters.simulation.oracle.ReconcileObservations;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
+import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
@@ -51,6 +53,7 @@ final class OracleSet {
   private final IdempotenceOracle idempotence;
   private final OwnershipOracle ownership;
   private final RevertOracle revert;
+  private final NoFalseAlarmOracle alarms;
   private final WriteBudgetOracle writeBudget;
   private final ExemptionOracle exemptions;
   private final List<Oracle> all = new ArrayList<>();
@@ -68,6 +71,7 @@ final class OracleSet {
     idempotence = new IdempotenceOracle(violations);
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
+    alarms = new NoFalseAlarmOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
     exemptions = add(env, new ExemptionOracle(engine, violations));
     List<Oracle> oracles =
@@ -158,7 +162,16 @@ final class OracleSet {
 
   /** Adds the oracle for a run without faults. */
   NoFalseAlarmOracle checkAlarms(SimulationEnvironment env) {
-    return add(env, new NoFalseAlarmOracle(violations));
+    return add(env, alarms);
+  }
+
+  /** Adds the oracles for planned changes of a cluster with bulk records. */
+  FittingChangeOracle checkCapacity(SimulationEnvironment env) {
+    add(env, new ServiceRemainsOracle(env.aerospike().mesh(), violations));
+    FittingChangeOracle fitting =
+        new FittingChangeOracle(env.aerospike().mesh(), alarms, violations);
+    convergence.allowRefusedDrainsWhile(fitting::lacksRoomForDrain);
+    return add(env, fitting);
   }
 
   /** Adds the oracle for a client that deletes records. */

@@ -9,18 +9,36 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.oracle.FittingChangeOracle;
+import io.acko.adapters.simulation.oracle.Sizing;
+import io.acko.adapters.simulation.oracle.Sizing.Setting;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Ordinary changes, one after the other, to a cluster in which nothing fails. */
+/**
+ * Ordinary changes, one after the other, to a {@link ProductionCluster} in which nothing fails. If
+ * one waits for room, the user follows the advice in the status, or else takes the change back.
+ */
 final class RoutineWorkload {
   private static final int CHANGES = 2;
+
+  /** One each for the edit itself, an eviction cutoff, a pod's absence and returned records. */
+  private static final int MAX_ADVICE = 4;
+
   private static final Duration TIMEOUT = Duration.ofHours(24);
   private static final Duration PAUSE = Duration.ofSeconds(40);
+
+  /** The default {@code nsup-period}, and time for the operator to read its result. */
+  private static final Duration RECOUNT = Duration.ofSeconds(150);
 
   /** Longer than the time after which another wait would be overdue. */
   private static final Duration CANARY_REVIEW = Duration.ofMinutes(35);
@@ -32,26 +50,39 @@ final class RoutineWorkload {
     CANARY,
     SCALE_UP,
     SCALE_DOWN,
-    DRAIN
+    DRAIN,
+    REPLICAS,
+    STORAGE_SIZE,
+    STOP_WRITES_LIMIT,
+    EVICTION_THRESHOLD,
+    INDEX_BUDGET,
+    NONE
   }
 
   private final SimulationEnvironment env;
   private final OracleSet oracles;
+  private final FittingChangeOracle capacity;
   private final RandomStream random;
   private final SpecBuilder spec;
+  private final ProductionCluster cluster;
+  private final boolean dynamicConfig;
+  private Sizing sizing;
+  private int version;
 
   private RoutineWorkload(SimulationEnvironment env, OracleSet oracles) {
     this.env = env;
     this.oracles = oracles;
+    this.capacity = oracles.checkCapacity(env);
     this.random = env.engine().seed().stream("routine");
     this.spec = env.user().spec();
+    this.cluster = new ProductionCluster(env);
+    this.dynamicConfig = flag("dynamic config", 0.5);
+    this.sizing = cluster.choose();
   }
 
-  /** Draws the speed of the servers. Few are slow, because a run costs by its virtual time. */
+  /** Draws the speed of the migrations. */
   static MeshSettings servers(Seed seed) {
-    RandomStream speed = seed.stream("speed");
-    Duration longest = speed.happens(0.1) ? Duration.ofHours(1) : Duration.ofMinutes(1);
-    return MeshSettings.migratingIn(speed.between(Duration.ofSeconds(2), longest));
+    return MeshSettings.migratingIn(ProductionCluster.duration(seed.stream("speed")));
   }
 
   static void run(SimulationEnvironment env, HistoryLoad load, OracleSet oracles) {
@@ -59,69 +90,197 @@ final class RoutineWorkload {
   }
 
   private void run(HistoryLoad load) {
-    spec.size(env.faultScheduler().number("cluster", "size", 2 + random.nextInt(3), 3))
-        .pvcs(flag("pvcs", 0.6))
-        .expiration(flag("expiration", 0.5));
-    env.operator().setPollInterval(Duration.ofSeconds(8));
+    spec.dynamicConfig(dynamicConfig).image(image());
+    env.operator().setPollInterval(Duration.ofSeconds(15));
     env.operator().start();
-    env.user().applySpec();
-    awaitCompletion();
-    load.begin();
-    for (int number = 1; number <= CHANGES; number++) {
-      Change drawn = Change.values()[random.nextInt(Change.values().length)];
-      apply(
+    cluster.apply(sizing);
+    oracles.convergence().requireWithin(TIMEOUT);
+    cluster.fill(load);
+    capacity.applied(sizing);
+    env.engine().run(RECOUNT);
+
+    for (int number = 1; number <= CHANGES && !hasFailed(); number++) {
+      List<Change> changes = Stream.of(Change.values()).filter(one -> one != Change.NONE).toList();
+      String drawn = changes.get(random.nextInt(changes.size())).name();
+      Change change =
           Change.valueOf(
-              env.faultScheduler()
-                  .text("change", "number " + number, drawn.name(), Change.DRAIN.name())),
-          number);
-      awaitCompletion();
+              env.faultScheduler().text("change", "number " + number, drawn, Change.NONE.name()));
+      int percent =
+          env.faultScheduler().number("change", "percent " + number, 5 + random.nextInt(90), 50);
+      int preference =
+          env.faultScheduler().number("change", "advice " + number, random.nextInt(6), 0);
+      make(change, edit(change, percent), preference);
+      env.engine().run(PAUSE);
     }
   }
 
-  private void apply(Change change, int number) {
-    switch (change) {
-      case UPGRADE, CANARY -> spec.image("aerospike:ce-8.1.2." + number);
-      case SCALE_UP -> spec.size(spec.size() + 1);
-      case SCALE_DOWN -> spec.size(Math.max(spec.replicationFactor(), spec.size() - 1));
-      case DRAIN -> drain();
-    }
-    spec.canary(change == Change.CANARY);
-    env.user().applySpec();
-    if (change == Change.CANARY) {
-      approveCanary();
+  private UnaryOperator<Sizing> edit(Change change, int percent) {
+    return switch (change) {
+      case UPGRADE, CANARY, DRAIN, NONE -> UnaryOperator.identity();
+      case SCALE_UP ->
+          set(Setting.PODS, Math.min(ClusterSpec.MAX_SIZE, sizing.pods() + 1L + percent % 2));
+      case SCALE_DOWN -> set(Setting.PODS, Math.max(sizing.replicas(), sizing.pods() - 1));
+      case REPLICAS ->
+          set(Setting.REPLICAS, sizing.replicas() == 2 ? Math.min(3, sizing.pods()) : 2);
+      case STORAGE_SIZE -> set(Setting.STORAGE_BYTES, resizedBytes(percent));
+      case STOP_WRITES_LIMIT -> set(Setting.STOP_WRITES_PERCENT, percent);
+      case EVICTION_THRESHOLD -> set(Setting.EVICT_PERCENT, percent);
+      case INDEX_BUDGET -> set(Setting.INDEX_BUDGET_BYTES, cluster.budgetUsedTo(30 + percent));
+    };
+  }
+
+  /** Memory can shrink to a half, and files can only grow. Each of 8 stripes has whole blocks. */
+  private long resizedBytes(int percent) {
+    long step = 64L << 20;
+    long bytes = sizing.get(Setting.STORAGE_BYTES) * (percent + (spec.hasPvcs() ? 100 : 50)) / 100;
+    return Math.ceilDiv(bytes, step) * step;
+  }
+
+  private static UnaryOperator<Sizing> set(Setting setting, long value) {
+    return before -> before.with(setting, value);
+  }
+
+  private boolean restarts(Change change) {
+    return switch (change) {
+      case UPGRADE, CANARY, DRAIN, STORAGE_SIZE -> true;
+      case SCALE_UP, SCALE_DOWN, NONE -> false;
+      case REPLICAS, STOP_WRITES_LIMIT, EVICTION_THRESHOLD, INDEX_BUDGET -> !dynamicConfig;
+    };
+  }
+
+  /** The preference chooses among the alternatives of an advice. */
+  private void make(Change change, UnaryOperator<Sizing> edit, int preference) {
+    Sizing before = sizing;
+    String formerImage = image();
+    capacity.begin(before, edit.apply(before), restarts(change));
+    boolean upgrades = change == Change.UPGRADE || change == Change.CANARY;
+    version += upgrades ? 1 : 0;
+    spec.image(image()).canary(change == Change.CANARY);
+
+    Optional<String> wait = attempt(change, edit.apply(before));
+    wait.ifPresent(capacity::needsPerson);
+    List<CapacityAdvice> followed = new ArrayList<>();
+    boolean postponed = false;
+    while (wait.isPresent() && !hasFailed()) {
+      List<CapacityAdvice> alternatives = CapacityAdvice.in(wait.get());
+      if (alternatives.isEmpty()) {
+        version -= upgrades ? 1 : 0;
+        spec.image(formerImage);
+        apply(
+                before.with(
+                    Setting.PODS,
+                    change == Change.SCALE_UP
+                        ? before.pods()
+                        : Math.max(before.pods(), sizing.pods())))
+            .ifPresent(capacity::adviceFailed);
+        return;
+      }
+      CapacityAdvice advice = alternatives.get(preference % alternatives.size());
+      if (followed.contains(advice) || followed.size() == MAX_ADVICE) {
+        capacity.adviceFailed(wait.get() + ", after " + followed);
+        return;
+      }
+      followed.add(advice);
+      env.engine().addTrace("user", "follows", advice.text());
+      advice
+          .infoCommand()
+          .ifPresent(command -> env.aerospike().info(env.user().pods().getFirst().key(), command));
+      postponed |= advice.needsRevertFirst();
+      wait = attempt(change, advice.applyTo(advice.needsRevertFirst() ? before : sizing));
+      if (postponed && wait.isEmpty()) {
+        postponed = false;
+        before = sizing;
+        wait = apply(edit.apply(sizing));
+      }
     }
   }
 
-  private void drain() {
+  /** Returns the message with which the change waits for room; empty if it has finished. */
+  private Optional<String> attempt(Change change, Sizing desired) {
+    Optional<String> wait = apply(desired);
+    return change == Change.DRAIN && wait.isEmpty() ? drain() : wait;
+  }
+
+  private Optional<String> apply(Sizing desired) {
+    sizing = desired;
+    capacity.applied(desired);
+    cluster.apply(desired);
+    return awaitCompletion();
+  }
+
+  /** Tries again for a while, as {@code kubectl drain} does. */
+  private Optional<String> drain() {
     List<StoredObject> pods = env.user().pods();
     ObjectKey pod = pods.get(random.nextInt(pods.size())).key();
-    WriteResponse response =
-        new EvictionApi(env.kubernetes().store()).evict(StoreWriter.DRAIN, pod, WriteCondition.ANY);
-    if (!(response instanceof WriteResponse.Accepted)) {
-      oracles.violations().report(oracles.convergence(), "the eviction of " + pod + " was refused");
+    if (!evict(pod)) {
+      env.engine().run(RECOUNT);
+      if (!evict(pod)) {
+        return message(Reason.EVICTION_WOULD_LOSE_DATA)
+            .or(() -> Optional.of("the eviction of " + pod + " was refused"));
+      }
     }
+    return awaitCompletion();
+  }
+
+  private boolean evict(ObjectKey pod) {
+    return new EvictionApi(env.kubernetes().store())
+            .evict(StoreWriter.DRAIN, pod, WriteCondition.ANY)
+        instanceof WriteResponse.Accepted;
+  }
+
+  private Optional<String> awaitCompletion() {
+    env.engine().run(PAUSE);
+    env.engine()
+        .runUntil(
+            () ->
+                oracles.convergence().isConverged()
+                    || refusesDrains()
+                    || waitForRoom().isPresent()
+                    || message(Reason.AWAITING_CANARY_APPROVAL).isPresent()
+                    || hasFailed(),
+            TIMEOUT);
+    if (hasFailed() || waitForRoom().isPresent()) {
+      return waitForRoom();
+    }
+    if (message(Reason.AWAITING_CANARY_APPROVAL).isPresent()) {
+      approveCanary();
+      return awaitCompletion();
+    }
+    if (!env.engine().runUntil(oracles.convergence()::isConverged, RECOUNT)) {
+      message(Reason.EVICTION_WOULD_LOSE_DATA).ifPresent(capacity::drainsRefused);
+      oracles.convergence().requireWithin(Duration.ZERO);
+    }
+    return Optional.empty();
+  }
+
+  private boolean refusesDrains() {
+    return env.user().isInPhase(ClusterPhase.COMPLETED)
+        && message(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
   }
 
   private void approveCanary() {
-    env.engine().runUntil(() -> canary().isPresent(), TIMEOUT);
     env.engine().run(flag("long review", 0.3) ? CANARY_REVIEW : PAUSE);
-    canary()
-        .flatMap(wait -> APPROVAL.matcher(wait.message()).results().findFirst())
+    message(Reason.AWAITING_CANARY_APPROVAL)
+        .flatMap(message -> APPROVAL.matcher(message).results().findFirst())
         .ifPresent(command -> env.user().annotate(command.group(1), command.group(2)));
   }
 
-  private Optional<Problem> canary() {
-    return env.user()
-        .cluster()
-        .orElseThrow()
-        .clusterStatus()
-        .problem(Reason.AWAITING_CANARY_APPROVAL);
+  private Optional<String> waitForRoom() {
+    return FittingChangeOracle.WAITS.stream()
+        .flatMap(reason -> message(reason).stream())
+        .findFirst();
   }
 
-  private void awaitCompletion() {
-    env.engine().run(PAUSE);
-    oracles.convergence().requireWithin(TIMEOUT);
-    env.engine().run(PAUSE);
+  private Optional<String> message(Reason reason) {
+    return env.user().cluster().orElseThrow().clusterStatus().problem(reason).map(Problem::message);
+  }
+
+  private boolean hasFailed() {
+    return !oracles.violations().all().isEmpty();
+  }
+
+  private String image() {
+    return "aerospike:ce-8.1.2." + version;
   }
 
   private boolean flag(String name, double probability) {

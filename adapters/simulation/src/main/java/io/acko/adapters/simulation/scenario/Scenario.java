@@ -202,7 +202,7 @@ public record Scenario(
     DELETES,
     /** Scheduled backups and restores through disasters. */
     BACKUPS,
-    /** Upgrades, scaling, drains and canaries without faults, with migrations of up to an hour. */
+    /** Ordinary changes without faults, on a cluster that is as full and slow as in production. */
     ROUTINE,
     /** An image change. This and the following profiles make one change, without faults. */
     ROLL,

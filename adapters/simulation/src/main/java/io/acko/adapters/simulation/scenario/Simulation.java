@@ -98,9 +98,13 @@ public final class Simulation implements OperatorListener {
     }
     HistoryLoad load = new HistoryLoad(env, oracles);
     DurabilityOracle writes = new DurabilityOracle(load.client(), oracles.violations());
-    load.beginWhenReady();
+
     StatusFollower user = new StatusFollower(env);
-    user.runInfoCommands();
+    // The routine workload chooses its client, and when to follow advice.
+    if (scenario.profile() != Profile.ROUTINE) {
+      load.beginWhenReady();
+      user.runInfoCommands();
+    }
     checkAlarms();
     runWorkload(load);
     user.deleteStalePvcs();
@@ -113,7 +117,7 @@ public final class Simulation implements OperatorListener {
     oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
     settle();
     // Faults can delay the advice until now, and the cluster is not idle while the user follows it.
-    if (user.advisedInfoCommand().isPresent()) {
+    if (scenario.profile() != Profile.ROUTINE && user.advisedInfoCommand().isPresent()) {
       env.engine().runUntil(() -> user.advisedInfoCommand().isEmpty(), SETTLING);
       oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
       settle();
@@ -214,7 +218,9 @@ public final class Simulation implements OperatorListener {
   private void stopFaults() {
     // A full namespace would block changes, and its usage would change the status of an idle
     // cluster.
-    env.aerospike().mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
+    if (scenario.profile() != Profile.ROUTINE) {
+      env.aerospike().mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
+    }
 
     env.writeRejections().stop();
     env.operator().lease().setHeld(true);

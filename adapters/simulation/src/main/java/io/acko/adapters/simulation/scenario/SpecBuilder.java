@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 public final class SpecBuilder {
   private int size = 3;
   private JsonObject storageEngine = JsonObject.EMPTY;
+  private JsonObject namespaceParameters = JsonObject.EMPTY;
   private int racks;
   private int storageFactor = 1;
   private long extraBytes;
@@ -467,7 +468,8 @@ public final class SpecBuilder {
         .put("nsup-period", Optional.<JsonValue>of(JsonValue.of(10)).filter(_ -> expiration))
         .putText("conflict-resolution-policy", Optional.of("generation").filter(_ -> byGeneration))
         .put("storage-engine", engine(name + fileSuffix).overlaidBy(storageEngine))
-        .build();
+        .build()
+        .overlaidBy(namespaceParameters);
   }
 
   private JsonObject config() {
@@ -539,6 +541,12 @@ public final class SpecBuilder {
             .with("localStorageClasses", JsonArray.ofTexts(List.of("local")))
             .with("deleteLocalStorageOnRestart", JsonValue.of(false))
         : storage;
+  }
+
+  /** Adds parameters to each namespace. */
+  SpecBuilder namespaceParameters(JsonObject parameters) {
+    namespaceParameters = parameters;
+    return this;
   }
 
   /** Overrides parameters of each namespace's storage engine. */

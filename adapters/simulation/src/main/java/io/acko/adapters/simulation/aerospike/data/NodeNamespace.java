@@ -14,12 +14,14 @@ public final class NodeNamespace {
   private final PartitionReplica[] copies;
   private final MigrationCounters counters = new MigrationCounters();
   private final RequestRates workload = new RequestRates();
+  private final BulkShare bulk = new BulkShare(this);
   private @Nullable PartitionTable partitionTable;
   private long deletes;
   private long writes;
   private long writeErrors;
   private long expired;
   private long evicted;
+  private long nonExpirable;
 
   /**
    * The truncation marks that this process has received, by set; the empty name is the namespace.
@@ -51,6 +53,7 @@ public final class NodeNamespace {
     nodeNamespace.markIncomplete();
     Arrays.stream(left.copies).forEach(PartitionReplica::coldStart);
     nodeNamespace.removeExpiringBy(evictionCutoff);
+    nodeNamespace.bulk.coldStart(left.bulk, evictionCutoff);
     return nodeNamespace;
   }
 
@@ -83,7 +86,26 @@ public final class NodeNamespace {
 
   /** Returns the number of local copies that were evicted since the process started. */
   public long evicted() {
-    return evicted;
+    return evicted + bulk.evicted();
+  }
+
+  /** Returns the number of local copies that had no TTL at the last count; 0 before the first. */
+  public long nonExpirable() {
+    return nonExpirable;
+  }
+
+  /** Counts the records without a TTL, as an nsup cycle does. */
+  public void countNonExpirable() {
+    nonExpirable =
+        bulk.withoutTtl()
+            + Arrays.stream(copies)
+                .flatMap(PartitionReplica::records)
+                .filter(record -> record.expiresAt() == StoredRecord.NEVER)
+                .count();
+  }
+
+  public BulkShare bulk() {
+    return bulk;
   }
 
   /** Removes the records whose TTL has ended at this time, in milliseconds. */
@@ -94,6 +116,7 @@ public final class NodeNamespace {
   /** Removes the records whose TTL would end by this time, in milliseconds. */
   public void evict(long time) {
     evicted += removeExpiringBy(time);
+    bulk.evict(time);
   }
 
   private int removeExpiringBy(long time) {
@@ -200,6 +223,7 @@ public final class NodeNamespace {
 
   void settle(PartitionTable next) {
     partitionTable = next;
+    bulk.assign(next);
   }
 
   /** Discards the partition map after a long orphan state. */
@@ -217,8 +241,8 @@ public final class NodeNamespace {
 
   /** Returns the record counts by role. */
   public Objects objects() {
-    int master = 0;
-    int replica = 0;
+    int master = Math.toIntExact(bulk.masters());
+    int replica = Math.toIntExact(bulk.records()) - master;
     int other = 0;
     for (int i = 0; i < copies.length; i++) {
       int size = copies[i].size();

@@ -9,6 +9,7 @@ public final class PartitionTable {
   private final List<NodeNamespace> members;
   private final int replicas;
   private final List<Partition> partitions = new ArrayList<>();
+  private long migratingAtStart;
 
   private PartitionTable(List<NodeNamespace> members, int replicas) {
     this.members = members;
@@ -29,6 +30,8 @@ public final class PartitionTable {
       table.partitions.add(
           Rebalance.of(new Partition(id, table.order(placement, id), table.replicas), key));
     }
+    table.migratingAtStart = table.migrating();
+    members.forEach(member -> member.bulk().interrupt());
     members.forEach(member -> member.settle(table));
     return table;
   }
@@ -46,6 +49,15 @@ public final class PartitionTable {
   /** Returns whether some partition has divergent versions that migrations have yet to merge. */
   public boolean hasDuplicates() {
     return partitions.stream().anyMatch(partition -> !partition.duplicates().isEmpty());
+  }
+
+  /** Returns the finished part of the migrations, from 0 to 1. */
+  double progress() {
+    return 1 - (double) migrating() / Math.max(1, migratingAtStart);
+  }
+
+  private long migrating() {
+    return partitions.stream().filter(partition -> !partition.isDone()).count();
   }
 
   Partition partition(int id) {

@@ -6,8 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
 
 /**
  * The node sequence of each partition, verified against real 8.1.2 clusters of four and eight
@@ -58,15 +57,22 @@ public final class Placement {
     if (Arrays.stream(nodeHashes).distinct().count() == nodeHashes.length) {
       return 1;
     }
-    Map<NodeId, Long> held =
-        IntStream.range(0, SAMPLE)
-            .boxed()
-            .flatMap(partition -> sequence(partition).stream().limit(replicas))
-            .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
-    return (double) Collections.max(held.values())
+
+    return (double) Collections.max(held(SAMPLE, replicas).values())
         * nodeHashes.length
         / SAMPLE
         / Math.min(replicas, nodeHashes.length);
+  }
+
+  /** Returns how many of the first partitions each node holds. */
+  public Map<NodeId, Integer> held(int partitions, int replicas) {
+    Map<NodeId, Integer> held = new TreeMap<>();
+    for (int partition = 0; partition < partitions; partition++) {
+      sequence(partition).stream()
+          .limit(replicas)
+          .forEach(node -> held.merge(node, 1, Integer::sum));
+    }
+    return held;
   }
 
   private static long fnv(long number, int bytes) {

@@ -56,7 +56,6 @@ final class NamespaceReport {
           "migrate_fresh_partitions");
   private static final long EPOCH = 1_262_304_000;
   private static final int REAL_PARTITIONS = 4096;
-  private static final int A_RECORD = 64;
 
   private final Server server;
   private final NodeNamespace nodeNamespace;
@@ -120,7 +119,7 @@ final class NamespaceReport {
         .set("master_objects", objects.master())
         .set("prole_objects", objects.replica())
         .set("non_replica_objects", objects.other())
-        .set("non_expirable_objects", objects.all())
+        .set("non_expirable_objects", nodeNamespace.nonExpirable())
         .set("expired_objects", nodeNamespace.expired())
         .set("evicted_objects", nodeNamespace.evicted())
         .set(
@@ -130,7 +129,7 @@ final class NamespaceReport {
         .set("client_delete_success", nodeNamespace.deletes())
         .set("client_write_success", nodeNamespace.writes())
         .set("client_write_error", nodeNamespace.writeErrors())
-        .set("index_used_bytes", (long) objects.all() * A_RECORD)
+        .set("index_used_bytes", (long) objects.all() * StorageUsage.INDEX_ENTRY_BYTES)
         .set("data_total_bytes", room.total())
         .set("data_used_bytes", room.used())
         .set("data_used_pct", room.usedShare())

@@ -59,7 +59,7 @@ final class DiskStore {
         new VolumePath(start.mounts().volume(path), path), _ -> new SystemMetadata());
   }
 
-  /** Loads a server's namespaces from storage and returns the record count. */
+  /** Loads a server's namespaces from storage and counts the records that clients wrote. */
   int load(Server server) {
     int records = 0;
     for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
@@ -69,7 +69,7 @@ final class DiskStore {
                   left ->
                       NodeNamespace.reloaded(server, left, server.evictionCutoff(namespace.name())))
               .orElseGet(() -> NodeNamespace.empty(server, namespace.name(), partitions));
-      records += nodeNamespace.objects().all();
+      records += nodeNamespace.objects().all() - (int) nodeNamespace.bulk().records();
       server.namespaces().add(nodeNamespace);
     }
     return records;

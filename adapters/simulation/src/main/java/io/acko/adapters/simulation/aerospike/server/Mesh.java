@@ -1,10 +1,12 @@
 package io.acko.adapters.simulation.aerospike.server;
 
+import io.acko.adapters.simulation.aerospike.data.BulkRecords;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 import io.acko.adapters.simulation.engine.RandomStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ public final class Mesh {
   private final List<Server> running = new ArrayList<>();
   private final DiskStore diskStore;
   private final OrphanState orphans = new OrphanState(this);
+  private BulkRecords bulk = BulkRecords.none();
   private long recordBytes = StorageUsage.RECORD_BYTES;
   private final List<MeshListener> listeners = new ArrayList<>();
   private long namesUnresolvedUntil = Long.MIN_VALUE;
@@ -58,10 +61,13 @@ public final class Mesh {
     running.add(server);
     applyRecordBytes(server);
     int records = diskStore.load(server);
+    server.namespaces().forEach(data -> data.bulk().join(bulk));
+    boolean loadsBulk = server.namespaces().stream().anyMatch(data -> data.bulk().records() > 0);
+    Duration coldStart = loadsBulk ? bulk.profile().coldStart() : Duration.ZERO;
     notifyListeners(listener -> listener.started(server));
     server.namespaces().forEach(data -> new NamespaceSupervisor(this, server, data).schedule());
     after(
-        settings.timings().opening(random, records),
+        settings.timings().opening(random, records) + coldStart.toMillis(),
         () -> {
           server.open();
           after(settings.timings().between(random, 50, 150), () -> settle(server));
@@ -315,11 +321,17 @@ public final class Mesh {
   }
 
   private void checkRoom(Server server) {
-    server.stopWrites(
-        server.namespaces().stream()
-            .filter(nodeNamespace -> StorageUsage.of(server, nodeNamespace).stops())
-            .map(NodeNamespace::namespace)
-            .toList());
+    List<String> stopped = new ArrayList<>();
+    for (NodeNamespace data : server.namespaces()) {
+      StorageUsage usage = StorageUsage.of(server, data);
+      if (usage.stops()) {
+        stopped.add(data.namespace());
+      }
+      if (usage.stops() || usage.outOfBlocks()) {
+        notifyListeners(listener -> listener.full(server, usage));
+      }
+    }
+    server.stopWrites(stopped);
   }
 
   private void checkRoomPeriodically(Server server) {
@@ -333,6 +345,16 @@ public final class Mesh {
   public void setRecordBytes(long bytes) {
     recordBytes = bytes;
     running.forEach(this::applyRecordBytes);
+  }
+
+  /** Fills the only namespace of a stable cluster. */
+  public void fill(BulkRecords records) {
+    bulk = records;
+    running.forEach(server -> server.namespaces().getFirst().bulk().fill(records));
+  }
+
+  public BulkRecords bulk() {
+    return bulk;
   }
 
   private void applyRecordBytes(Server server) {

@@ -22,4 +22,7 @@ public interface MeshListener {
 
   /** Called when a server has made its cluster evict records. */
   default void evicted(Server server) {}
+
+  /** Called at each check that finds a namespace of the server too full for writes. */
+  default void full(Server server, StorageUsage usage) {}
 }

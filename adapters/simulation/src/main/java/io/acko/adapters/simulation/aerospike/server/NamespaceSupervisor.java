@@ -37,22 +37,32 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
       if (hasReached("storage-engine.evict-used-pct", StorageUsage::usedShare, members)
           || hasReached("evict-indexes-memory-pct", StorageUsage::indexesPercent, members)) {
         evict();
+      } else {
+        data.countNonExpirable();
       }
     }
     schedule();
   }
 
-  /** Uses the mean, because 4,096 partitions are spread far more evenly than the model's few. */
+  /**
+   * Without bulk records, uses the mean, because 4,096 partitions are spread far more evenly than
+   * the model's few.
+   */
   private boolean hasReached(
       String threshold, ToDoubleFunction<StorageUsage> percent, List<NodeNamespace> members) {
-    return setting(threshold) > 0
-        && members.stream()
-                    .map(member -> StorageUsage.of(server, member))
-                    .mapToDouble(percent)
-                    .average()
-                    .orElse(0)
-                * imbalance(members)
-            >= setting(threshold);
+    if (setting(threshold) == 0) {
+      return false;
+    }
+    if (data.bulk().records() > 0) {
+      return percent.applyAsDouble(StorageUsage.of(server, data)) >= setting(threshold);
+    }
+    return members.stream()
+                .map(member -> StorageUsage.of(server, member))
+                .mapToDouble(percent)
+                .average()
+                .orElse(0)
+            * imbalance(members)
+        >= setting(threshold);
   }
 
   private double imbalance(List<NodeNamespace> members) {
@@ -60,15 +70,20 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
         .imbalance((int) setting("replication-factor"));
   }
 
+  /** A cycle that finds nothing to evict leaves the statistics as they are (server 8.1.2). */
   private void evict() {
     List<Long> times = data.expirationTimes();
-    if (!times.isEmpty()) {
-      long last =
-          times.get(
-              Math.clamp(times.size() * setting("evict-tenths-pct") / 1_000, 0, times.size() - 1));
-      mesh.setMetadata(server, Module.EVICT, data.namespace(), Optional.of(Long.toString(last)));
-      mesh.notifyListeners(listener -> listener.evicted(server));
+    if (times.isEmpty() && !mesh.bulk().hasTtls()) {
+      return;
     }
+    long thousandths = setting("evict-tenths-pct");
+    long last =
+        mesh.bulk().hasTtls()
+            ? mesh.bulk().cutoffFor(thousandths)
+            : times.get(Math.clamp(times.size() * thousandths / 1_000, 0, times.size() - 1));
+    mesh.setMetadata(server, Module.EVICT, data.namespace(), Optional.of(Long.toString(last)));
+    mesh.notifyListeners(listener -> listener.evicted(server));
+    data.countNonExpirable();
   }
 
   private long setting(String parameter) {

@@ -25,7 +25,9 @@ public record StorageUsage(
   /** The measured size of a small record, in bytes. */
   public static final long RECORD_BYTES = 80;
 
-  private static final long INDEX_ENTRY_BYTES = 64;
+  /** What each record takes in the primary index. */
+  public static final long INDEX_ENTRY_BYTES = 64;
+
   private static final long BLOCK = 8L << 20;
   private static final int STRIPES = 8;
   private static final int DEFRAG_RESERVE = 8;
@@ -44,9 +46,11 @@ public record StorageUsage(
     long total = total(settings, files);
 
     long used = Math.min(total, server.recordBytes() * objects);
+    long occupied = used + server.recordBytes() * nodeNamespace.bulk().dead();
     long blocks = Math.max(1, total / parts / BLOCK);
     // The first block holds the header. Memory stripes also store records in it.
-    long taken = 1 + (files == 0 ? used / parts / BLOCK : Math.ceilDiv(used / parts, BLOCK));
+    long taken =
+        1 + (files == 0 ? occupied / parts / BLOCK : Math.ceilDiv(occupied / parts, BLOCK));
     long free = Math.max(0, blocks - taken);
     int available = (int) (HUNDRED * free / blocks);
     long budget = settings.number("indexes-memory-budget");

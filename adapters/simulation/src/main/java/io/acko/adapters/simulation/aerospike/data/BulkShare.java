@@ -1,0 +1,98 @@
+package io.acko.adapters.simulation.aerospike.data;
+
+import java.util.List;
+import java.util.Objects;
+
+/** One node's part of the {@link BulkRecords}. It changes in step with the migrations. */
+public final class BulkShare {
+  private final NodeNamespace owner;
+  private BulkRecords bulk = BulkRecords.none();
+  private long recordsAtRebalance;
+  private int partitions;
+  private int masterPartitions;
+  private int partitionsWithDead;
+  private long evictedEarlier;
+  private boolean loadedDead;
+
+  BulkShare(NodeNamespace owner) {
+    this.owner = owner;
+  }
+
+  /**
+   * Gives a member of a stable cluster its part at once, with the traces of an earlier eviction.
+   */
+  public void fill(BulkRecords records) {
+    bulk = records;
+    assign(Objects.requireNonNull(owner.partitionTable(), "not a member"));
+    partitionsWithDead = partitions;
+    evictedEarlier = dead();
+  }
+
+  /** Lets a server that starts receive its part by migrations. */
+  public void join(BulkRecords records) {
+    bulk = records;
+  }
+
+  /** Returns the live records on this node. */
+  public long records() {
+    PartitionTable table = owner.partitionTable();
+    if (table == null || bulk.live() == 0) {
+      return recordsAtRebalance;
+    }
+    return recordsAtRebalance
+        + Math.round((partitions * bulk.live() - recordsAtRebalance) * table.progress());
+  }
+
+  /** Returns the evicted records that still occupy blocks. */
+  public long dead() {
+    return bulk.dead() * partitionsWithDead;
+  }
+
+  long evicted() {
+    return evictedEarlier + bulk.evicted() * partitions;
+  }
+
+  long withoutTtl() {
+    return records() * bulk.profile().permanent() / Math.max(1, bulk.live());
+  }
+
+  /** Each record has one acting master also during migrations. */
+  long masters() {
+    PartitionTable table = owner.partitionTable();
+    if (table == null || bulk.live() == 0 || table.progress() >= 1) {
+      return masterPartitions * bulk.live();
+    }
+    long copies = table.members().stream().mapToLong(member -> member.bulk().records()).sum();
+    return records() * bulk.live() * BulkRecords.PARTITIONS / Math.max(1, copies);
+  }
+
+  void evict(long cutoffMillis) {
+    bulk.evict(cutoffMillis);
+  }
+
+  void coldStart(BulkShare left, long cutoffMillis) {
+    bulk = left.bulk;
+    loadedDead = cutoffMillis == 0 && left.dead() > 0;
+    recordsAtRebalance = left.records() + (loadedDead ? left.dead() : 0);
+    partitionsWithDead = loadedDead ? 0 : left.partitionsWithDead;
+    evict(cutoffMillis);
+  }
+
+  /** Keeps what the migrations have moved so far. Call it on all members before {@link #assign}. */
+  void interrupt() {
+    recordsAtRebalance = records();
+  }
+
+  void assign(PartitionTable table) {
+    if (bulk.live() == 0) {
+      return;
+    }
+    if (loadedDead) {
+      bulk.bringBackDead();
+    }
+    List<NodeId> nodes = table.members().stream().map(member -> member.node().id()).toList();
+    partitions = bulk.partitions(nodes, table.replicas()).getOrDefault(owner.node().id(), 0);
+    masterPartitions = bulk.partitions(nodes, 1).getOrDefault(owner.node().id(), 0);
+    partitionsWithDead = Math.min(partitionsWithDead, partitions);
+  }
+}

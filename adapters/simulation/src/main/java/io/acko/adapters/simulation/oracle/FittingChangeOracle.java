@@ -1,0 +1,172 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.data.BulkRecords;
+import io.acko.adapters.simulation.aerospike.data.NodeId;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.oracle.Sizing.Setting;
+import io.acko.domain.status.Reason;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that a change for which the servers have room finishes without a person, and that another
+ * one finishes once its advice is followed. It judges by the true placement and number of the
+ * records, and shares no code with the operator's forecast.
+ */
+public final class FittingChangeOracle implements Oracle {
+  /** The reasons with which a change waits for room. */
+  public static final List<Reason> WAITS =
+      List.of(Reason.INSUFFICIENT_CAPACITY, Reason.CAPACITY_THRESHOLD, Reason.SPEC_WOULD_LOSE_DATA);
+
+  private static final List<String> WAIT_EVENTS =
+      List.of("RollingRestartDeferred", "ScaleDownDeferred");
+  private static final List<Reason> WARNINGS =
+      List.of(Reason.NEARLY_FULL, Reason.INDEXES_NEARLY_FULL, Reason.NO_ROOM_FOR_NODE_LOSS);
+
+  /** The operator may refuse a change that comes this close to a limit, in percentage points. */
+  private static final int MARGIN = 5;
+
+  /** A warning is justified if the loss of a node would use this part of a limit. */
+  private static final double TIGHT = 0.75;
+
+  private final Mesh mesh;
+  private final NoFalseAlarmOracle alarms;
+  private final OracleViolations violations;
+  private boolean fits;
+  private Optional<Sizing> applied = Optional.empty();
+
+  /** The usage of the fullest node and its limit, both in percent. */
+  private record Level(double used, long limit) {
+    boolean hasRoom() {
+      return limit == 0 || used + MARGIN < limit;
+    }
+
+    boolean isNoWorseThan(Level other) {
+      return other.limit > 0 && limit >= other.limit && used <= other.used;
+    }
+  }
+
+  public FittingChangeOracle(Mesh mesh, NoFalseAlarmOracle alarms, OracleViolations violations) {
+    this.mesh = mesh;
+    this.alarms = alarms;
+    this.violations = violations;
+  }
+
+  /** Notes the sizing of the spec, and allows the warnings that it gives cause for. */
+  public void applied(Sizing sizing) {
+    applied = Optional.of(sizing);
+    BulkRecords bulk = mesh.bulk();
+    double share = Math.min(1, sizing.replicas() / (sizing.pods() - 1.0));
+    double records = share * BulkRecords.PARTITIONS * (bulk.live() + bulk.dead());
+    if (levels(sizing, records).stream()
+        .anyMatch(level -> level.limit > 0 && level.used >= TIGHT * level.limit)) {
+      WARNINGS.forEach(reason -> alarms.expect(reason.text()));
+      alarms.expect("CapacityLow");
+    }
+    if (bulk.dead() > 0) {
+      alarms.expect(Reason.RECORDS_EVICTED.text());
+    }
+  }
+
+  /** Judges a change of a stable cluster before it is made. */
+  public void begin(Sizing before, Sizing after, boolean restarts) {
+    fits = fits(before, after, restarts ? 1 : 0);
+    if (!fits) {
+      WAITS.forEach(reason -> alarms.expect(reason.text()));
+      WAIT_EVENTS.forEach(alarms::expect);
+    }
+  }
+
+  /** Returns whether the stable cluster has too little room for the eviction of this many pods. */
+  public boolean lacksRoomForDrain(int pods) {
+    if (applied.isEmpty() || mesh.running().size() != applied.get().pods()) {
+      return false;
+    }
+    return !fits(applied.get(), applied.get(), pods);
+  }
+
+  /** Called when the change does not go on without the user. */
+  public void needsPerson(String message) {
+    if (fits) {
+      violations.report(this, "a change that fits waits for a person: " + message);
+    }
+  }
+
+  /** Called when the idle cluster refuses drains. */
+  public void drainsRefused(String message) {
+    if (!lacksRoomForDrain(1)) {
+      violations.report(this, "a drain that fits is refused: " + message);
+    }
+  }
+
+  /** Called when the change still waits after the user has followed the advice. */
+  public void adviceFailed(String message) {
+    violations.report(this, "the advice did not let the change finish: " + message);
+  }
+
+  private boolean fits(Sizing before, Sizing after, int podsAway) {
+    boolean restarts = podsAway > 0;
+    BulkRecords bulk = mesh.bulk();
+    // The IDs rise with the ordinals, and a scale-down removes the highest ordinal.
+    List<NodeId> nodes = mesh.running().stream().map(Server::id).sorted().toList();
+    List<NodeId> staying = nodes.stream().limit(after.pods()).toList();
+    List<Level> present = levels(before, fullest(nodes, before) * bulk.live());
+    boolean startsServers = restarts || after.pods() > before.pods();
+    long perPartition = bulk.live() + (startsServers ? bulk.dead() : 0);
+    if (!restarts) {
+      return hasRoom(levels(after, fullest(staying, after) * perPartition), present);
+    }
+    // A server that starts would repeat the last eviction, however much room it has.
+    if (mesh.running().getFirst().evictionCutoff("test") > 0) {
+      return false;
+    }
+    for (int first = 0; first < staying.size(); first++) {
+      List<NodeId> others = new ArrayList<>(staying);
+      Collections.rotate(others, first);
+      others.subList(0, podsAway).clear();
+      double records = fullest(others, after) * perPartition;
+      if (!hasRoom(levels(before, records), present) || !hasRoom(levels(after, records), present)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean hasRoom(List<Level> levels, List<Level> present) {
+    for (int i = 0; i < levels.size(); i++) {
+      if (!levels.get(i).hasRoom() && !levels.get(i).isNoWorseThan(present.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the partitions of the fullest node. */
+  private double fullest(List<NodeId> nodes, Sizing sizing) {
+    return Collections.max(mesh.bulk().partitions(nodes, sizing.replicas()).values());
+  }
+
+  private List<Level> levels(Sizing sizing, double records) {
+    double percentPerRecord =
+        100.0 * mesh.running().getFirst().recordBytes() / sizing.get(Setting.STORAGE_BYTES);
+    double data = records * percentPerRecord;
+    long dead =
+        mesh.running().stream()
+            .mapToLong(server -> server.namespaces().getFirst().bulk().dead())
+            .max()
+            .orElse(0);
+    long budget = sizing.get(Setting.INDEX_BUDGET_BYTES);
+    double indexes = budget == 0 ? 0 : 100 * records * StorageUsage.INDEX_ENTRY_BYTES / budget;
+    boolean evicts = mesh.bulk().hasTtls();
+    return List.of(
+        new Level(data, sizing.get(Setting.STOP_WRITES_PERCENT)),
+        new Level(data + dead * percentPerRecord, 100 - sizing.get(Setting.AVAILABLE_PERCENT)),
+        new Level(indexes, 100),
+        new Level(data, evicts ? sizing.get(Setting.EVICT_PERCENT) : 0),
+        new Level(indexes, evicts ? sizing.get(Setting.EVICT_INDEXES_PERCENT) : 0));
+  }
+}

@@ -1,0 +1,56 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.oracle.Sizing;
+import io.acko.adapters.simulation.oracle.Sizing.Setting;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** One of the alternatives in a message about missing room, as a user reads it. */
+record CapacityAdvice(String text) {
+  private static final Pattern EDIT = Pattern.compile("(?:set|raise|and) ([a-z.-]+) to (\\d+)(M?)");
+  private static final Pattern COMMAND = Pattern.compile("asinfo -v '([^']+)'");
+  private static final Pattern SEPARATOR = Pattern.compile(", or |; ");
+
+  /** Returns the alternatives other than to wait for days, to give up or to accept a loss. */
+  static List<CapacityAdvice> in(String message) {
+    return SEPARATOR
+        .splitAsStream(message)
+        .filter(text -> EDIT.matcher(text).find() || COMMAND.matcher(text).find())
+        .map(CapacityAdvice::new)
+        .toList();
+  }
+
+  boolean needsRevertFirst() {
+    return text.startsWith("revert the edit and first");
+  }
+
+  Optional<String> infoCommand() {
+    return COMMAND.matcher(text).results().findFirst().map(match -> match.group(1));
+  }
+
+  Sizing applyTo(Sizing sizing) {
+    Sizing edited = sizing;
+    for (MatchResult edit : EDIT.matcher(text).results().toList()) {
+      long unit = edit.group(3).isEmpty() ? 1 : 1L << 20;
+      edited = edited.with(setting(edit.group(1)), Long.parseLong(edit.group(2)) * unit);
+    }
+    return edited;
+  }
+
+  private Setting setting(String name) {
+    return switch (name) {
+      case "spec.size" -> Setting.PODS;
+      case "filesize", "data-size" -> Setting.STORAGE_BYTES;
+      case "indexes-memory-budget" -> Setting.INDEX_BUDGET_BYTES;
+      case "stop-writes-used-pct" -> Setting.STOP_WRITES_PERCENT;
+      case "stop-writes-avail-pct" -> Setting.AVAILABLE_PERCENT;
+      case "evict-used-pct" -> Setting.EVICT_PERCENT;
+      case "evict-indexes-memory-pct" -> Setting.EVICT_INDEXES_PERCENT;
+      default ->
+          throw new IllegalArgumentException(
+              "advice for a limit that the run cannot reach: " + text);
+    };
+  }
+}

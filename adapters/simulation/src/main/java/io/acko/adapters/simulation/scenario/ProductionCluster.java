@@ -1,0 +1,159 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.aerospike.data.BulkRecords;
+import io.acko.adapters.simulation.aerospike.data.Placement;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.engine.RandomStream;
+import io.acko.adapters.simulation.oracle.Sizing;
+import io.acko.adapters.simulation.oracle.Sizing.Setting;
+import io.acko.domain.json.JsonObject;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+
+/** Draws the limits of a cluster, and records that fill it up to them. */
+final class ProductionCluster {
+  private static final long STORAGE_BYTES = 4L << 30;
+  private static final int STOP_WRITES_PERCENT = 70;
+  private static final int AVAILABLE_PERCENT = 5;
+
+  /** Leaves room on the PVCs for every larger file. */
+  private static final int PVC_FACTOR = 4;
+
+  private static final Duration FIRST_EXPIRATION = Duration.ofDays(7);
+  private static final Duration EARLIER_CUTOFF = FIRST_EXPIRATION.plusDays(1);
+
+  private final SimulationEnvironment env;
+  private final RandomStream random;
+  private final int fillPercent;
+  private final int ttlPercent;
+  private final int recordBytes;
+
+  ProductionCluster(SimulationEnvironment env) {
+    this.env = env;
+    random = env.engine().seed().stream("production");
+    fillPercent = number("fill percent", between(5, STOP_WRITES_PERCENT - 2), 5);
+    ttlPercent = number("ttl percent", sometimes(0.75, between(10, 100)), 100);
+    recordBytes = number("record bytes", between(256, 2048), 1024);
+  }
+
+  /** Draws the first spec, in which no limit is reached. */
+  Sizing choose() {
+    env.user()
+        .spec()
+        .pvcs(flag("pvcs", 0.6))
+        .storageFactor(PVC_FACTOR)
+        .expiration(flag("expiration", 0.5));
+    int indexPercent = number("index percent", sometimes(0.4, between(20, 95)), 0);
+    int evictPercent = sometimes(0.4, between(fillPercent + 1, STOP_WRITES_PERCENT - 1));
+    int evictIndexesPercent = sometimes(0.3, between(indexPercent + 2, 99));
+    Sizing sizing =
+        new Sizing(Map.of())
+            .with(Setting.PODS, number("size", between(2, 4), 3))
+            .with(Setting.REPLICAS, 2)
+            .with(Setting.STORAGE_BYTES, STORAGE_BYTES)
+            .with(Setting.STOP_WRITES_PERCENT, STOP_WRITES_PERCENT)
+            .with(Setting.AVAILABLE_PERCENT, AVAILABLE_PERCENT)
+            .with(Setting.EVICT_PERCENT, number("evict percent", evictPercent, 0));
+    if (indexPercent == 0) {
+      return sizing;
+    }
+    return sizing
+        .with(Setting.INDEX_BUDGET_BYTES, budgetUsedTo(indexPercent))
+        .with(
+            Setting.EVICT_INDEXES_PERCENT, number("evict indexes percent", evictIndexesPercent, 0));
+  }
+
+  /** Returns the index budget of which the fullest node uses this percentage at first. */
+  long budgetUsedTo(int percent) {
+    return recordsIn(fillPercent) * StorageUsage.INDEX_ENTRY_BYTES * 100 / percent;
+  }
+
+  /** Fills the stable cluster, and starts its client. */
+  void fill(HistoryLoad load) {
+    boolean hasEvicted = flag("earlier eviction", 0.2) && ttlPercent > 0;
+    int deadPercent = number("dead percent", between(0, Math.min(fillPercent / 2, 20)), 0);
+    Duration coldStart =
+        env.faultScheduler()
+            .time("cluster", "cold start", duration(random), Duration.ofSeconds(40));
+    if (hasEvicted) {
+      env.aerospike()
+          .info(
+              env.user().pods().getFirst().key(),
+              "eviction-reset:namespace=test;ttl=" + EARLIER_CUTOFF.toSeconds());
+    }
+
+    Mesh mesh = env.aerospike().mesh();
+    SpecBuilder spec = env.user().spec();
+    Placement placement = new Placement(mesh.running().stream().map(Server::id).toList());
+    int partitions =
+        Collections.max(placement.held(BulkRecords.PARTITIONS, spec.replicationFactor()).values());
+    long live = recordsIn(fillPercent) / partitions;
+    long expiring = Math.ceilDiv(live * ttlPercent, 100);
+    long dead = hasEvicted && spec.hasPvcs() ? recordsIn(deadPercent) / partitions : 0;
+    mesh.setRecordBytes(recordBytes);
+    mesh.fill(
+        new BulkRecords(
+            new BulkRecords.Profile(
+                live - expiring,
+                expiring,
+                dead,
+                env.engine().now().plus(FIRST_EXPIRATION),
+                coldStart)));
+
+    // The statistics prove that no record has a TTL only while their number stays the same.
+    if (ttlPercent == 0) {
+      load.beginUpdates();
+    } else {
+      load.begin();
+    }
+  }
+
+  /** Applies the spec with this sizing. */
+  void apply(Sizing sizing) {
+    SpecBuilder spec = env.user().spec();
+    spec.size(sizing.pods())
+        .replicationFactor(sizing.replicas())
+        .storageEngine(
+            JsonObject.build()
+                .put(spec.hasPvcs() ? "filesize" : "data-size", sizing.get(Setting.STORAGE_BYTES))
+                .put("stop-writes-used-pct", sizing.get(Setting.STOP_WRITES_PERCENT))
+                .put("stop-writes-avail-pct", sizing.get(Setting.AVAILABLE_PERCENT))
+                .put("evict-used-pct", sizing.get(Setting.EVICT_PERCENT))
+                .build())
+        .namespaceParameters(
+            JsonObject.build()
+                .put("indexes-memory-budget", sizing.get(Setting.INDEX_BUDGET_BYTES))
+                .put("evict-indexes-memory-pct", sizing.get(Setting.EVICT_INDEXES_PERCENT))
+                .build());
+    env.user().applySpec();
+  }
+
+  /** Draws from seconds to an hour. Few are long, because a run costs by its virtual time. */
+  static Duration duration(RandomStream random) {
+    Duration longest = random.happens(0.05) ? Duration.ofHours(1) : Duration.ofMinutes(1);
+    return random.between(Duration.ofSeconds(2), longest);
+  }
+
+  private long recordsIn(int percent) {
+    return STORAGE_BYTES * percent / 100 / recordBytes;
+  }
+
+  private int between(int least, int most) {
+    return least + random.nextInt(most - least + 1);
+  }
+
+  private int sometimes(double probability, int value) {
+    return random.happens(probability) ? value : 0;
+  }
+
+  private int number(String name, int drawn, int fallback) {
+    return env.faultScheduler().number("cluster", name, drawn, fallback);
+  }
+
+  private boolean flag(String name, double probability) {
+    return env.faultScheduler().flag("cluster", name, random.happens(probability));
+  }
+}
