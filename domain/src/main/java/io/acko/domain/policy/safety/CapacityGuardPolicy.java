@@ -94,7 +94,10 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
 
   /** Without a status, only the ConfigMaps show how a hibernated cluster ran. */
   private static List<String> evictingSoonerThanConfigMaps(ReconcileContext context) {
-    if (context.operatorState().hibernation().isEmpty()) {
+    // The spec must not count as accepted in the reconcile that recovers the hibernation state.
+    boolean hasHibernatedRack =
+        context.topology().statefulSets().stream().anyMatch(set -> set.hibernatedReplicas() > 0);
+    if (!hasHibernatedRack && context.operatorState().hibernation().isEmpty()) {
       return List.of();
     }
     List<ConfBlock> namespaces =

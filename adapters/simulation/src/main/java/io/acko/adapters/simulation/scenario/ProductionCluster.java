@@ -20,7 +20,7 @@ final class ProductionCluster {
   private static final int AVAILABLE_PERCENT = 5;
 
   /** Leaves room on the PVCs for every larger file. */
-  private static final int PVC_FACTOR = 4;
+  private static final int PVC_FACTOR = 25;
 
   private static final Duration FIRST_EXPIRATION = Duration.ofDays(7);
   private static final Duration EARLIER_CUTOFF = FIRST_EXPIRATION.plusDays(1);
