@@ -72,6 +72,9 @@ public final class ServerProbes {
           done
         done 2>/dev/null
         [[ $found ]] && read -r status <&4 && ((status == 124)) || exit
+        # A thread also sleeps while it sends to a client that does not read.
+        printf -v port %04X "$1"
+        grep -qE ":$port [0-9A-F:]+ 01 0*[1-9A-F][0-9A-F]*:" /proc/net/tcp && exit
         trap - EXIT
         echo "the server does not respond, and waits for neither a CPU nor a disk"
         exit 1

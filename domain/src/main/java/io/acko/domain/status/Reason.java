@@ -264,7 +264,7 @@ public enum Reason implements ApiEnum {
       "ServerNotResponding",
       Category.POD,
       "a server that had joined still runs, but responds neither to the operator nor to the probe inside its pod",
-      "check its CPU request, its disk and its load; the liveness probe restarts a hung server within minutes, but not a busy one"),
+      "check its CPU request, its disk and its load; the liveness probe restarts a hung server within minutes, but not a busy or partly hung one"),
   NODE_RESTARTED(
       "NodeRestarted",
       Category.POD,
