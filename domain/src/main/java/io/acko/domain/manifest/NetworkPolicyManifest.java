@@ -59,11 +59,14 @@ public final class NetworkPolicyManifest {
       ServerConfig config = ServerConfig.of(spec, rack);
       internal.ports().addAll(List.of(config.fabricPort(), config.heartbeatPort()));
       servicePorts.add(config.servicePort());
-      AdminPort.of(spec, config, observed.resource().defaults()).ifPresent(admin.ports()::add);
+      AdminPort.of(spec, config, observed.resource().defaults())
+          .ifPresent(port -> admin.ports().add(port));
     }
     // The operator must still reach pods that run with an earlier configuration.
     observed.pods().forEach(pod -> servicePorts.add(pod.network().servicePort()));
-    observed.pods().forEach(pod -> pod.network().adminPort().ifPresent(admin.ports()::add));
+    observed
+        .pods()
+        .forEach(pod -> pod.network().adminPort().ifPresent(port -> admin.ports().add(port)));
     if (spec.monitoring().isEnabled()) {
       open.ports().add(spec.monitoring().port());
     }

@@ -273,4 +273,9 @@ public record ClusterResource(
         otherTemplate,
         defaults);
   }
+
+  /** Returns whether the operator has already started to apply this spec. */
+  public boolean isSpecAccepted() {
+    return status.lastValidSpec().equals(Optional.of(spec.document()));
+  }
 }

@@ -31,9 +31,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    boolean isInEffect =
-        context.resource().status().lastValidSpec().equals(Optional.of(context.spec().document()));
-    if (isInEffect || context.resource().template() instanceof TemplateResolution.Unavailable) {
+    if (context.resource().isSpecAccepted()
+        || context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
     return switch (CapacityFacts.of(context.safety())) {

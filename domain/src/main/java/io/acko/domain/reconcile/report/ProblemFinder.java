@@ -107,7 +107,7 @@ final class ProblemFinder {
             || problem.is(Category.BLOCKED)
             || problem.is(Category.BREAKER_OPEN))
         && problem.subjects().stream()
-            .anyMatch(next.operatorState().disruption().lostNodes()::containsKey);
+            .anyMatch(pod -> next.operatorState().disruption().lostNodes().containsKey(pod));
   }
 
   /** Repeats the admission warnings, because the webhook may be disabled. */
