@@ -5,6 +5,7 @@ import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  * @param openShift whether the API server has the security context constraints of OpenShift
  * @param backups the backups, restores and schedules that name the cluster
  * @param operatorNamespace where the operator runs; unknown to the CLI
+ * @param evictedPods the members whose eviction the watch has shown; their pods may be gone
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -37,7 +39,8 @@ public record KubernetesState(
     ObservedPreflight preflight,
     boolean openShift,
     List<BackupResource> backups,
-    Optional<String> operatorNamespace) {
+    Optional<String> operatorNamespace,
+    Set<Uid> evictedPods) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -93,6 +96,10 @@ public record KubernetesState(
     return with(copy -> copy.operatorNamespace = Optional.of(namespace));
   }
 
+  KubernetesState withEvictedPods(Set<Uid> uids) {
+    return with(copy -> copy.evictedPods = Set.copyOf(uids));
+  }
+
   private KubernetesState with(Consumer<Builder> change) {
     Builder copy = new Builder();
     change.accept(copy);
@@ -110,6 +117,7 @@ public record KubernetesState(
     private boolean openShift = openShift();
     private List<BackupResource> backups = backups();
     private Optional<String> operatorNamespace = operatorNamespace();
+    private Set<Uid> evictedPods = evictedPods();
 
     KubernetesState build() {
       return new KubernetesState(
@@ -122,7 +130,8 @@ public record KubernetesState(
           preflight,
           openShift,
           backups,
-          operatorNamespace);
+          operatorNamespace,
+          evictedPods);
     }
   }
 }

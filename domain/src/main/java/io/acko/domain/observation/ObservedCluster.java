@@ -6,6 +6,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
@@ -39,7 +40,8 @@ public record ObservedCluster(
             ObservedPreflight.NONE,
             /* openShift= */ false,
             List.of(),
-            Optional.empty()),
+            Optional.empty(),
+            Set.of()),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -252,5 +254,19 @@ public record ObservedCluster(
 
   private ObservedCluster with(KubernetesState other) {
     return new ObservedCluster(resource, other, aerospike);
+  }
+
+  /** Adds the members whose eviction the watch has shown. */
+  public ObservedCluster withEvictedPods(Set<Uid> uids) {
+    return with(kubernetes.withEvictedPods(uids));
+  }
+
+  /** Returns whether the pod with this UID has left, or is leaving, by an allowed eviction. */
+  public boolean wasEvicted(Uid uid) {
+    Optional<ObservedPod> present =
+        pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst();
+    return present
+        .map(pod -> pod.readiness().evicted())
+        .orElseGet(() -> kubernetes.evictedPods().contains(uid));
   }
 }

@@ -148,7 +148,7 @@ public final class NodeLossChecks {
                                     uid,
                                     stable.clusterKey(),
                                     context.now(),
-                                    isEvicted(context, name, uid)));
+                                    context.observed().wasEvicted(uid)));
                           }
                         }));
     return found;
@@ -159,13 +159,6 @@ public final class NodeLossChecks {
     return same.filter(ObservedPod::isServerReady).isEmpty()
         || hasRestarted(context, name)
         || (isUnreachable(context, name) && hasChanged(context));
-  }
-
-  private static boolean isEvicted(SafetyContext context, String name, Uid uid) {
-    return context
-        .pod(name)
-        .filter(pod -> pod.uid().equals(uid) && pod.readiness().evicted())
-        .isPresent();
   }
 
   private static boolean isUnreachable(SafetyContext context, String name) {

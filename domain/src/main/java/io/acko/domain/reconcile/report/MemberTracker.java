@@ -116,15 +116,8 @@ final class MemberTracker {
 
   private boolean wasStoppedAsPlanned(String name, Uid uid) {
     return running(name, uid).isEmpty()
-        && (isHibernating() || targets(name).anyMatch(uid::equals) || wasEvicted(name, uid))
+        && (isHibernating() || targets(name).anyMatch(uid::equals) || observed.wasEvicted(uid))
         && !isOnLostNode(name, uid);
-  }
-
-  private boolean wasEvicted(String name, Uid uid) {
-    return observed
-        .pod(name)
-        .filter(pod -> pod.uid().equals(uid) && pod.readiness().evicted())
-        .isPresent();
   }
 
   /** Deleting such a pod stops nothing, because no kubelet acts on it. */

@@ -3,37 +3,28 @@ package io.acko.domain.reconcile.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
-import io.acko.domain.status.Reason;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
+import io.acko.domain.disruption.tracking.DisruptionStateTracker;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Uid;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlannedChangeTest {
-  private final TestCluster cluster = TestCluster.stable(3);
+  private static final String POD = "demo-0-1";
 
-  @Test
-  void scaleUpIsPlannedOnlyWhileItsMigrationProgresses() {
-    cluster.reconcile();
-    cluster.withSpec(TestCluster.spec(4)).replicas("demo-0", 4);
-    TestCluster.Pod added = cluster.addPod("demo-0-3", 0, "ABC").createdAt(cluster.now());
-    cluster.joined("ABC");
-    added.joining();
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void podThatIsAlreadyGoneLeftAsPlannedOnlyIfTheWatchShowedItsEviction(boolean evicted) {
+    TestCluster cluster = TestCluster.stable(3);
+    Uid uid = cluster.observed().pod(POD).orElseThrow().uid();
+    ObservedCluster observed =
+        cluster.without(POD).observed().withEvictedPods(evicted ? Set.of(uid) : Set.of());
 
-    reconcileAnHourLater(900);
-    reconcileAnHourLater(800);
-    assertThat(cluster.status().problem(Reason.PLANNED_CHANGE)).isPresent();
-
-    reconcileAnHourLater(800);
-    assertThat(cluster.status().problem(Reason.PLANNED_CHANGE)).isEmpty();
-  }
-
-  private void reconcileAnHourLater(int remainingPartitions) {
-    for (String pod : cluster.podNames()) {
-      cluster
-          .pod(pod)
-          .responses()
-          .set("statistics/migrate_partitions_remaining", String.valueOf(remainingPartitions))
-          .set("cluster-stable", "ERROR::unstable-cluster");
-    }
-    cluster.later(Duration.ofHours(1)).reconcile();
+    assertThat(
+            DisruptionStateTracker.update(observed, cluster.now())
+                .disruption()
+                .hasLeftAsPlanned(POD))
+        .isEqualTo(evicted);
   }
 }

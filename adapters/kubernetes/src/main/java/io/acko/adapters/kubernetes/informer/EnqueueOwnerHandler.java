@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,6 +39,9 @@ record EnqueueOwnerHandler(
       conversions.forget(old.getUid());
     }
     NamespaceInformers.describeUnreadable(after).ifPresent(LOG::warn);
+    if (after instanceof Pod pod) {
+      caches.evictions().observe(pod);
+    }
     Optional<ClusterKey> left = clusterOf(before);
     Optional<ClusterKey> joined = clusterOf(after);
     joined.ifPresent(listener::changed);

@@ -88,6 +88,7 @@ public final class InformerClusterObserver implements ClusterObserver {
                 .toList())
         .withBackups(caches.backupsOf(resource.key()).map(conversions::backup).toList())
         .withUnserved(caches.unserved())
+        .withEvictedPods(caches.evictions().membersOf(resource.status()))
         .withHosts(nodeAddresses.nodeAddresses(pods));
   }
 

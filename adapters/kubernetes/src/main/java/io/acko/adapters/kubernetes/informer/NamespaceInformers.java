@@ -50,6 +50,7 @@ final class NamespaceInformers {
   private static final String UNREADABLE = "unreadable";
   private static final Logger LOG = LoggerFactory.getLogger(NamespaceInformers.class);
 
+  private final RecentEvictions evictions = new RecentEvictions();
   private final Map<ObjectKind, SharedIndexInformer<? extends HasMetadata>> informers;
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
   private final SharedIndexInformer<StatefulSet> statefulSets;
@@ -440,5 +441,9 @@ final class NamespaceInformers {
   /** Returns the pods that a StatefulSet or a cluster controls directly. */
   Stream<Pod> podsOf(Uid owner) {
     return pods.getIndexer().byIndex(BY_OWNER, owner.text()).stream();
+  }
+
+  RecentEvictions evictions() {
+    return evictions;
   }
 }

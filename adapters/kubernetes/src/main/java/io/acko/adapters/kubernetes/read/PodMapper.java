@@ -124,10 +124,15 @@ public final class PodMapper {
         isGated(pod) || gate.isPresent(),
         condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent(),
         gate.equals(Optional.of(ObjectNames.GATE_OPEN)),
-        condition(pod, "DisruptionTarget")
-            .filter(PodMapper::isTrue)
-            .filter(target -> "EvictionByEvictionAPI".equals(target.getReason()))
-            .isPresent());
+        isEvicted(pod));
+  }
+
+  /** Returns whether the eviction API has admitted the removal of the pod. */
+  public static boolean isEvicted(Pod pod) {
+    return condition(pod, "DisruptionTarget")
+        .filter(PodMapper::isTrue)
+        .filter(target -> "EvictionByEvictionAPI".equals(target.getReason()))
+        .isPresent();
   }
 
   private static boolean hasAddressVolume(Pod pod) {
