@@ -41,9 +41,22 @@ public record Assessment(
   public List<Usage> breaches() {
     Forecast forecast = forecast();
     List<Usage> reached = forecast.reached();
-    return reached.isEmpty() || change == Change.RESTORE
-        ? reached
-        : forecast.worseThan(before.forecast());
+    if (reached.isEmpty() || change == Change.RESTORE) {
+      return reached;
+    }
+    List<Usage> worse = forecast.worseThan(before.forecast());
+    return reached.stream().filter(usage -> worse.contains(usage) || preventsStart(usage)).toList();
+  }
+
+  /** A server that runs above its index budget aborts when it loads the same records (8.1.2). */
+  private boolean preventsStart(Usage usage) {
+    return usage.limit() == Limit.INDEXES
+        && after
+            .node(usage.pod())
+            .filter(NodeCapacity::starts)
+            .map(node -> node.namespaces().get(usage.namespace()))
+            .filter(NodeStorage::hasRecordsOnDisk)
+            .isPresent();
   }
 
   /** Returns the first breach of each namespace that has this outcome. */

@@ -92,7 +92,10 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
     SortedMap<String, Load> copied = new TreeMap<>(loads);
     // With one replica there is nothing to copy from, so the others keep their share.
     copied.replaceAll(
-        (name, load) -> layout.replicas().getOrDefault(name, 1) > 1 ? load : load.times(0));
+        (name, load) ->
+            layout.replicas().getOrDefault(name, 1) > 1
+                ? load
+                : load.times(layout.share(name) / others.share(name)));
     return new Assessment(
         Assessment.Change.ABSENCE, "while " + names(pods) + " away", this, copied, others);
   }

@@ -36,4 +36,9 @@ public record NodeStorage(
             0, overheadBytes - (double) OPEN_BLOCKS * limits.parts() * NamespaceLimits.BLOCK_BYTES);
     return indexBytes + (limits.inMemory() ? dataBytes + fragments : 0);
   }
+
+  /** Storage that has been written to always has open blocks. */
+  boolean hasRecordsOnDisk() {
+    return limits.medium() != NamespaceLimits.Medium.MEMORY && overheadBytes > 0;
+  }
 }

@@ -34,7 +34,7 @@ final class Remedies {
     if (breaches.stream().anyMatch(breach -> breach.limit() == Limit.EVICTION_CUTOFF)) {
       return Stream.concat(Stream.of("wait until then"), resetCutoff().stream()).toList();
     }
-    return Stream.of(morePods(), higherLimits(), largerStorage())
+    return Stream.of(morePods(), higherLimits(), largerStorage(), refill())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -186,6 +186,21 @@ final class Remedies {
     return Optional.of(
         settingChange(
             "set %s to %dM%s".formatted(files ? "filesize" : "data-size", mebibytes, in(breach))));
+  }
+
+  /** A pod that starts empty loads no deleted records. */
+  private Optional<String> refill() {
+    Layout layout = assessment.after();
+    long starting = layout.nodes().stream().filter(NodeCapacity::starts).count();
+    boolean othersHoldAllReplicas =
+        layout.replicas().values().stream()
+            .allMatch(factor -> factor > 1 && factor <= layout.nodes().size() - starting);
+    Layout emptied =
+        layout.withEach(node -> node.starts() ? node.restarted(node.namespaces().keySet()) : node);
+    if (starting == 0 || !othersHoldAllReplicas || !fits(emptied)) {
+      return Optional.empty();
+    }
+    return Optional.of("for a restart, use spec.lifecycle.onPlannedRestart: Refill");
   }
 
   /** Larger storage and more memory need a rolling restart, which must fit without them. */

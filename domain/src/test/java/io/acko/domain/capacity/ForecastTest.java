@@ -109,6 +109,28 @@ class ForecastTest {
     assertThat(full.withReplicas(Map.of(NAME, 1)).breaches()).isEmpty();
   }
 
+  @Test
+  void serverAboveItsIndexBudgetCannotLoadItsRecordsAgain() {
+    Assessment start =
+        cluster(Limit.INDEXES, 0.9)
+            .starting(
+                LAST,
+                node ->
+                    node.withStorage(NAME, one -> new NodeStorage(one.limits(), GIB, 0, 0))
+                        .restarted(List.of()));
+
+    assertThat(start.breaches()).extracting(Usage::limit).containsExactly(Limit.INDEXES);
+  }
+
+  @Test
+  void namespaceWithOneReplicaKeepsItsMemoryWhileAPodIsAway() {
+    ClusterCapacity three = cluster(Limit.POD_MEMORY, 0.4);
+    Assessment away = three.with(three.layout().withReplicas(Map.of(NAME, 1))).whileAway(LAST);
+
+    assertThat(away.forecast().reached()).extracting(Usage::limit).contains(Limit.POD_MEMORY);
+    assertThat(away.breaches()).isEmpty();
+  }
+
   private static Assessment assess(Limit limit, double room, Kind kind) {
     ClusterCapacity cluster = cluster(limit, room);
     return switch (kind) {

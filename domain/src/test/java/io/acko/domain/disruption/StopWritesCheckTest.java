@@ -104,6 +104,15 @@ class StopWritesCheckTest {
   }
 
   @Test
+  void fullNodeDoesNotRestartForRoomIfTheOthersWouldBeKilled() {
+    String spec = "{podSpec: {aerospikeContainer: {resources: {limits: {memory: 1280Mi}}}}}";
+    String full = "stop_writes=true storage-engine.data-size=1000000000 data_used_pct=70";
+
+    assertThat(blockers(running("{}", full))).isEmpty();
+    assertThat(blockers(running(spec, full))).containsExactly(SafetyCheck.ENOUGH_CAPACITY);
+  }
+
+  @Test
   void enablingEvictionAndExpiryAddsRoom() {
     String spec =
         "{aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, nsup-period: 2m, storage-engine: {type: memory, data-size: 1G}}]}}";

@@ -102,7 +102,10 @@ public final class CapacityChecks {
   static boolean mayStopWrites(SafetyContext context, Assessment assessment, boolean hasFullNode) {
     return context.effect().returns() == Effect.Returns.AS_SPECIFIED
         && assessment.change() == Assessment.Change.ABSENCE
-        && FullNodes.addsRoom(context, assessment.before().layout())
+        // Migrations ignore stop-writes, so the other servers would be killed together.
+        && assessment.breaches().stream().noneMatch(breach -> breach.limit() == Limit.POD_MEMORY)
+        && assessment.breaches(Limit.Outcome.STOPS_WRITES).keySet().stream()
+            .allMatch(name -> FullNodes.addsRoom(context, assessment.before().layout(), name))
         && (hasFullNode || assessment.remedies().isEmpty());
   }
 

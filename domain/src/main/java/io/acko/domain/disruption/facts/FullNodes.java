@@ -104,9 +104,14 @@ public final class FullNodes {
 
   /** Returns the same once the running nodes have the limits of this layout. */
   public static boolean addsRoom(SafetyContext context, Layout layout) {
+    return layout.replicas().keySet().stream().anyMatch(name -> addsRoom(context, layout, name));
+  }
+
+  /** Returns the same for one namespace. */
+  public static boolean addsRoom(SafetyContext context, Layout layout, String namespace) {
     return addsRoom(
         context,
-        nodes(context),
+        nodes(context).stream().filter(node -> node.name().equals(namespace)).toList(),
         node ->
             layout
                 .node(node.pod())
