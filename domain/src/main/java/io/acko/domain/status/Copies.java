@@ -22,7 +22,7 @@ public sealed interface Copies {
    * The result of counting.
    *
    * @param soleHolders the pods that have the only complete copy of some partition, or may have the
-   *     only copy of a write because they still migrate
+   *     only copy of a write because they still migrate or may be running outside the cluster
    */
   record Counted(int complete, Medium medium, List<String> soleHolders) implements Copies {
     public Counted {

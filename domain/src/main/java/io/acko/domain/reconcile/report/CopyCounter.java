@@ -91,17 +91,29 @@ final class CopyCounter {
       if (held.isEmpty()) {
         return new Copies.Unknown(server.getKey() + " reports no partition map");
       }
+      if (dropsReplicas(reported)) {
+        return new Copies.Unknown("the replication factor is being lowered");
+      }
       maps.put(server.getKey(), held.get());
       storage.add(reported.storage());
       if (!reported.partitions().migrating().is(0L)) {
         migrating.add(server.getKey());
       }
     }
-    return count(maps, migrating, medium(namespace, storage));
+    return count(maps, migrating, uncountedServers(stable), medium(namespace, storage));
+  }
+
+  /** The next rebalance drops the surplus replicas at once, and may already have been requested. */
+  private static boolean dropsReplicas(ObservedNamespace namespace) {
+    int effective = namespace.replicationFactor().known().orElse(0);
+    return namespace.configuredReplicationFactor().known().orElse(effective) < effective;
   }
 
   private static Copies count(
-      SortedMap<String, BigInteger> maps, Set<String> migrating, Copies.Medium medium) {
+      SortedMap<String, BigInteger> maps,
+      Set<String> migrating,
+      List<String> uncounted,
+      Copies.Medium medium) {
     // Element n has a bit for each partition with more than n copies.
     BigInteger[] moreThan = new BigInteger[maps.size() + 1];
     Arrays.fill(moreThan, BigInteger.ZERO);
@@ -117,7 +129,9 @@ final class CopyCounter {
     }
     int complete = (int) Stream.of(moreThan).filter(all::equals).count();
     if (complete > 1) {
-      return new Copies.Counted(complete, medium, List.of());
+      return uncounted.isEmpty()
+          ? new Copies.Counted(complete, medium, List.of())
+          : new Copies.Unknown(uncounted.getFirst() + " may be running outside the cluster");
     }
     // After a split that was not observed, a migrating server may have writes that its map omits.
     List<String> soleHolders =
@@ -128,7 +142,10 @@ final class CopyCounter {
                         || map.getValue().andNot(moreThan[1]).signum() != 0)
             .map(Map.Entry::getKey)
             .toList();
-    return new Copies.Counted(complete, medium, soleHolders);
+    return new Copies.Counted(
+        complete,
+        medium,
+        Stream.concat(soleHolders.stream(), uncounted.stream()).sorted().toList());
   }
 
   /** Returns why the maps are not those of all members of one cluster. */
@@ -178,10 +195,33 @@ final class CopyCounter {
   }
 
   private boolean hasRejoinedWithoutRestart(String name, StableClusterSnapshot stable) {
-    Optional<String> run = observed.pod(name).flatMap(pod -> pod.containers().containerRunId());
     return servers.containsKey(name)
-        && run.isPresent()
-        && run.get().equals(stable.storage().containers().get(name));
+        && observed.pod(name).filter(pod -> isSameRun(pod, stable)).isPresent();
+  }
+
+  private static boolean isSameRun(ObservedPod pod, StableClusterSnapshot stable) {
+    Optional<String> run = pod.containers().containerRunId();
+    return run.isPresent() && run.get().equals(stable.storage().containers().get(pod.name()));
+  }
+
+  /** Returns the pods that report no map, but may have accepted writes in a separate cluster. */
+  private List<String> uncountedServers(StableClusterSnapshot stable) {
+    return observed.pods().stream()
+        .filter(pod -> !servers.containsKey(pod.name()) && !pod.terminating())
+        .filter(pod -> mayHaveServed(pod, stable))
+        .map(ObservedPod::name)
+        .toList();
+  }
+
+  private static boolean mayHaveServed(ObservedPod pod, StableClusterSnapshot stable) {
+    return switch (pod.server()) {
+      case READY, JOINING -> true;
+      case RUNNING -> isSameRun(pod, stable);
+      // A former member has started, so this state comes from an outdated cache.
+      case ABSENT -> pod.uid().equals(stable.pods().get(pod.name()));
+      // A machine that the peers, the operator and Kubernetes have all lost counts as stopped.
+      case ENDED, UNKNOWN -> false;
+    };
   }
 
   /** A server knows only whether it has files. Each pod runs the applied or the desired volumes. */

@@ -158,6 +158,28 @@ class OnCallTest {
   }
 
   @Test
+  void readyPodThatLeftAndDoesNotRespondMayHaveWrites() {
+    cluster.start(3);
+    cluster.env.aerospike().kill(cluster.pod());
+    cluster.env.kubernetes().failNodeOf(cluster.pod(), Duration.ofHours(1));
+    cluster
+        .env
+        .engine()
+        .runUntil(
+            () ->
+                cluster.status().copies().get("test") instanceof Copies.Counted copies
+                    && copies.complete() == 1,
+            A_WHILE);
+    assertThat(cluster.head()).contains("do not stop demo-0-0, demo-0-1, demo-0-2");
+
+    cluster
+        .env
+        .engine()
+        .runUntil(() -> cluster.status().copies().get("test") instanceof Copies.Unknown, A_WHILE);
+    assertThat(cluster.head()).contains(POD + " may be running outside the cluster");
+  }
+
+  @Test
   void crashedPod() {
     cluster.start(2).crash();
 

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.data.Placement;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -65,9 +66,10 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
         >= setting(threshold);
   }
 
+  /** A newly configured replication factor moves no record before the next rebalance. */
   private double imbalance(List<NodeNamespace> members) {
     return new Placement(members.stream().map(member -> member.node().id()).toList())
-        .imbalance((int) setting("replication-factor"));
+        .imbalance(Objects.requireNonNull(data.partitionTable()).replicas());
   }
 
   /** A cycle that finds nothing to evict leaves the statistics as they are (server 8.1.2). */
