@@ -58,7 +58,8 @@ class KnownNetworkBugsTest {
         .containsExactly("service", "fabric", "heartbeat", "aerospike-admin");
     assertThat(bodies(Clusters.spec(3), ObjectKind.SERVICE))
         .isNotEmpty()
-        .allSatisfy(service -> assertThat(JsonPrinter.print(service)).doesNotContain("3003", "3008"));
+        .allSatisfy(
+            service -> assertThat(JsonPrinter.print(service)).doesNotContain("3003", "3008"));
   }
 
   /** Two pods on one Kubernetes node would need the same host ports. */

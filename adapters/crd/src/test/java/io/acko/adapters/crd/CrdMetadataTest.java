@@ -64,7 +64,7 @@ class CrdMetadataTest {
         .containsExactly(
             "Ready string .status.health 0",
             "Status string .status.state 0",
-            "Phase string .status.phase 0",
+            "Phase string .status.phase 1",
             "Age date .metadata.creationTimestamp 0",
             "RackSize integer .spec.size 1",
             "Available string .status.conditions[?(@.type=='Available')].status 1",

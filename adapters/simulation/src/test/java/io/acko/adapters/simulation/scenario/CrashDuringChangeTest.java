@@ -43,7 +43,8 @@ class CrashDuringChangeTest {
         "REVERTS",
         "DURABILITY",
         "DELETES",
-        "BACKUPS"
+        "BACKUPS",
+        "ROUTINE"
       },
       mode = EnumSource.Mode.EXCLUDE)
   void survivesCrashOrLostResponseAtEveryWrite(Profile change) {

@@ -68,7 +68,7 @@ class FullNamespaceTest {
     start(JsonObject.build().put("filesize", 128 * MIB).build());
     env.aerospike().mesh().setRecordBytes(3 * MIB / 2);
     load.client().write("probe", "x", env.engine().now().toEpochMilli());
-env.engine().run(Duration.ofSeconds(15));
+    env.engine().run(Duration.ofSeconds(15));
     assertThat(status().operatorState().disruption().outOfBlocks().get("test")).hasSize(2);
     requireIdle();
 

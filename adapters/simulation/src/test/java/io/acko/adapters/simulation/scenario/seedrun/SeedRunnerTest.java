@@ -118,7 +118,9 @@ class SeedRunnerTest {
         .isEqualTo(
             Map.of(
                 Profile.SHORT,
-                11L,
+                10L,
+                Profile.ROUTINE,
+                1L,
                 Profile.BACKUPS,
                 1L,
                 Profile.DELETES,
