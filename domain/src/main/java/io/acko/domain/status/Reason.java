@@ -393,7 +393,7 @@ public enum Reason implements ApiEnum {
   UDFS_DISABLED(
       "UdfsDisabled",
       Category.SERVICE,
-      "UDF calls fail because of disable-udf-execution",
+      "calls of UDFs fail because of disable-udf-execution",
       "set disable-udf-execution to false"),
   RECORD_TOO_BIG(
       "RecordTooBig",
