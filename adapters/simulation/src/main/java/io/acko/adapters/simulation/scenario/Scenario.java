@@ -179,7 +179,12 @@ public record Scenario(
           case SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY, REVERTS, DELETES, BACKUPS -> true;
           default -> false;
         };
-    return !injectsFaults && lostResponse == 0 && crashes.equals(Optional.of(CrashPlan.NEVER));
+    // The crash sweeps inject their faults into single changes with a setup hook.
+    boolean mayBeHooked = profile != Profile.ROUTINE && !setupHook.equals(SetupHook.NONE);
+    return !injectsFaults
+        && !mayBeHooked
+        && lostResponse == 0
+        && crashes.equals(Optional.of(CrashPlan.NEVER));
   }
 
   /** The workload and faults of a run. */
