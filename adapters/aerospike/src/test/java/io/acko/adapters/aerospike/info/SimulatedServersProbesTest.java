@@ -111,9 +111,16 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
   }
 
   @ParameterizedTest
-  @CsvSource({"asd,S,false", "asd,T,false", "asd,R,true", "asd,D,true", "unknown,S,true"})
-  void silentServerIsAliveWhileAThreadWaitsForCpuOrDisk(String program, String state, boolean alive)
-      throws Exception {
+  @CsvSource({
+    "asd,S,0,false",
+    "asd,T,0,false",
+    "asd,R,0,true",
+    "asd,D,0,true",
+    "unknown,S,0,true",
+    "asd,S,4096,true"
+  })
+  void silentServerIsAliveWhileAThreadWaitsForCpuDiskOrClient(
+      String program, String state, int unsentBytes, boolean alive) throws Exception {
     Files.writeString(
         Files.createDirectories(folder.resolve("proc/7/task/8")).resolve("stat"),
         "8 (asd) " + state + " 1\n");
@@ -122,6 +129,11 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
       ProbeScripts pod =
           new ProbeScripts(
               new AerospikeEndpoint("pod", "127.0.0.1", silent.getLocalPort()), folder);
+
+      Files.writeString(
+          Files.createDirectories(folder.resolve("proc/net")).resolve("tcp"),
+          "0: 0100007F:%04X 0100007F:C000 01 %08X:00000000 00:00000000\n"
+              .formatted(silent.getLocalPort(), unsentBytes));
 
       assertThat(pod.briefLiveness()).startsWith(alive ? SUCCESS : "the server does not respond");
     }

@@ -186,7 +186,7 @@ class KubernetesFailureMapperTest {
   void onlyInvalidBodyIsPermanent() {
     assertThat(rejections().map(row -> (FailureReason) row.get()[2]))
         .filteredOn(reason -> reason.kind() == FailureKind.PERMANENT)
-        .containsOnly(FailureReason.REJECTED_BY_API_SERVER);
+        .containsOnly(FailureReason.REJECTED_BY_API_SERVER, FailureReason.IPV4_NOT_CONFIGURED);
   }
 
   @Test
