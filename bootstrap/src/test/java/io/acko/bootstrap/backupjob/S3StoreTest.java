@@ -84,7 +84,7 @@ class S3StoreTest extends StoreContract {
     runner.secret.putAll(SeaweedFs.keys("", ""));
     runner.variables.put("AWS_EC2_METADATA_DISABLED", "true");
 
-    assertThat(failure(run(NEWEST))).contains("Set credentialsSecretName");
+    assertThat(failure(run(NEWEST))).contains("StoreCredentialsMissing");
   }
 
   @Test
