@@ -57,6 +57,7 @@ public final class ServerProbes {
       """
       if [[ $0 == liveness ]]; then
         trap 'exit 0' EXIT
+        # shellcheck disable=SC2016 # the inner shell expands its argument
         exec 4< <(exec 2>/dev/null
           timeout $((($2 + 1) / 2)) bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" || exit
           printf "\\2\\2\\0\\0\\0\\0\\0\\20%016d" 0 >&3
@@ -110,7 +111,7 @@ public final class ServerProbes {
         0) ;;
         2) # At its connection limit, the server still serves the clients that it has.
           [[ -e $joined ]] && ! gate_closed && exit 0
-          [[ $ADMIN_PORT ]] && exec 3<>"/dev/tcp/127.0.0.1/$ADMIN_PORT" ||
+          { [[ $ADMIN_PORT ]] && exec 3<>"/dev/tcp/127.0.0.1/$ADMIN_PORT"; } ||
             fail "the server closes new connections, probably at proto-fd-max"
           info partition-generation
           generation=$value ;;
