@@ -114,7 +114,7 @@ class ClusterCreationTest {
     Assumptions.assumeTrue(controlPlane.kubectl().isPresent());
     String shown = kubectl(controlPlane, rig, "get", "asc", "memory-3");
     assertThat(shown).contains("READY", "STATUS", "AGE", "MESSAGE");
-    assertThat(shown).contains("3/3").contains("Completed");
+    assertThat(shown).contains("3/3").contains("Healthy");
     kubectl(controlPlane, rig, "wait", "--for=condition=Ready", "asc/memory-3", "--timeout=10s");
   }
 
