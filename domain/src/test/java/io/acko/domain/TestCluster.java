@@ -1,6 +1,5 @@
 package io.acko.domain;
 
-import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride;
@@ -30,6 +29,7 @@ import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.preflight.Preflight;
@@ -684,7 +684,7 @@ public final class TestCluster {
           .filter(WriteStep.Apply.class::isInstance)
           .forEach(step -> replicas.remove(step.target().name()));
     }
-    lastResult = Optional.of(PLANNER.complete(decision, outcomes, now));
+    lastResult = Optional.of(PLANNER.complete(decision, outcomes, now, cache));
     lastResult.get().status().ifPresent(this::status);
     return decision;
   }
@@ -738,14 +738,22 @@ public final class TestCluster {
             .withUnwatched(withUnwatched);
     service = view.aerospike().service();
     return withPassedPreflights(
-        GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view));
+        GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view),
+        cache.next());
   }
 
   /** The preflight of a valid spec passes at once, unless a test replaces these pods. */
   public static ObservedCluster withPassedPreflights(ObservedCluster view) {
+    return withPassedPreflights(view, new ComputationCache());
+  }
+
+  private static ObservedCluster withPassedPreflights(
+      ObservedCluster view, ComputationCache cache) {
+    Computation.Validation validation =
+        new Computation.Validation(view.resource().withoutObservedState());
     return view.withPreflightPods(
-        Preflight.of(view, new ComputationCache()).stream()
-            .filter(_ -> ValidatedSpec.of(view.resource()).errors(true).isEmpty())
+        Preflight.of(view, cache).stream()
+            .filter(_ -> cache.get(validation).errors(true).isEmpty())
             .map(one -> TestPod.named(one.name()).build())
             .toList());
   }

@@ -275,7 +275,7 @@ public final class ReconcileRun {
               : step.effectiveOutcome(new StepOutcome.Failed(rejection)));
       next = decision.plan().next(outcomes);
     }
-    return report(resource(decision), planner.complete(decision, outcomes, now));
+    return report(resource(decision), planner.complete(decision, outcomes, now, cache));
   }
 
   /** Records the events, writes the status, and only then removes the force annotations. */

@@ -2,6 +2,7 @@ package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ConfigMapManifest;
@@ -11,6 +12,8 @@ import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.VolumeInitMarker;
@@ -97,6 +100,15 @@ public sealed interface Computation<T> {
     @Override
     public ReplicationFactors compute() {
       return ReplicationFactors.inFile(data);
+    }
+  }
+
+  /** Derives the parameter values that the servers of a rack should report. */
+  record ExpectedValues(ClusterSpec spec, Rack rack, ObjectNames names)
+      implements Computation<ExpectedConfig> {
+    @Override
+    public ExpectedConfig compute() {
+      return ServerConfig.of(spec, rack).expected(names, spec);
     }
   }
 }

@@ -24,6 +24,7 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.reconcile.report.EventFactory;
 import io.acko.domain.reconcile.report.RolloutEvents;
@@ -56,7 +57,11 @@ final class OutcomeEvaluator {
     this.defaultConfig = defaultConfig;
   }
 
-  ReconcileResult evaluate(ReconcileDecision decision, List<StepOutcome> outcomes, Instant time) {
+  ReconcileResult evaluate(
+      ReconcileDecision decision,
+      List<StepOutcome> outcomes,
+      Instant time,
+      ComputationCache cache) {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS);
     ClusterResource resource = decision.observed().resource();
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
@@ -74,7 +79,7 @@ final class OutcomeEvaluator {
       return new ReconcileResult(
           events, deleting, List.of(), retries.nextAttempt(now).or(recheck), retries);
     }
-    StatusInput result = result(decision, outcomes, transition, retries, now);
+    StatusInput result = result(decision, outcomes, transition, retries, now, cache);
     ClusterStatus status = statusCalculator.calculate(result);
     // The start of a rolling restart precedes the event for its first pod.
     RolloutEvents.started(result, status).ifPresent(events::addFirst);
@@ -140,7 +145,8 @@ final class OutcomeEvaluator {
       List<StepOutcome> outcomes,
       CircuitBreakerTransition transition,
       WriteRetries retries,
-      Instant now) {
+      Instant now,
+      ComputationCache cache) {
     List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
     return new StatusInput(
         decision.observed(),
@@ -156,7 +162,8 @@ final class OutcomeEvaluator {
         stateToPersist(decision, outcomes),
         decision.warnings(),
         retries,
-        now);
+        now,
+        cache);
   }
 
   /** Returns the state to persist. A set-config command without an answer is not an attempt. */

@@ -150,7 +150,13 @@ public final class ReconcilePlanner {
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
   public ReconcileResult complete(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
-    return outcomeEvaluator.evaluate(decision, outcomes, now);
+    return complete(decision, outcomes, now, new ComputationCache());
+  }
+
+  /** Completes a reconcile with the cache that its plan used. */
+  public ReconcileResult complete(
+      ReconcileDecision decision, List<StepOutcome> outcomes, Instant now, ComputationCache cache) {
+    return outcomeEvaluator.evaluate(decision, outcomes, now, cache);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.aerospike.validation.EffectiveConfig;
+import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
@@ -140,6 +141,12 @@ public record ServerConfig(Optional<JsonObject> document) {
   public ConfigValidationResult validate(ObjectNames names, ClusterSpec spec) {
     ParameterTable table = table(spec);
     return ConfigValidationResult.of(effective(names, table), spec.size(), table);
+  }
+
+  /** Parses the namespaces as {@link #validate} does, at a fraction of its cost. */
+  public List<ParsedConfigSection> namespaces(ObjectNames names, ClusterSpec spec) {
+    ParameterTable table = table(spec);
+    return ConfigValidationResult.namespaces(effective(names, table), table);
   }
 
   /** Returns what a server that runs this configuration reports. */

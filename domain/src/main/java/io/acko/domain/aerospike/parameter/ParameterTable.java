@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,15 +29,15 @@ public final class ParameterTable {
           .reduce(KNOWN.lastKey(), BinaryOperator.maxBy(Comparator.naturalOrder()));
 
   private final ServerVersion version;
-  private final SortedMap<String, ConfigParameter> parameters;
-  private final SortedMap<String, ConfigSectionDefinition> sections;
-  private final SortedMap<String, RemovedParameter> obsolete;
+  private final SequencedMap<String, ConfigParameter> parameters;
+  private final SequencedMap<String, ConfigSectionDefinition> sections;
+  private final SequencedMap<String, RemovedParameter> obsolete;
 
   private ParameterTable(
       ServerVersion version,
-      SortedMap<String, ConfigParameter> parameters,
-      SortedMap<String, ConfigSectionDefinition> sections,
-      SortedMap<String, RemovedParameter> obsolete) {
+      SequencedMap<String, ConfigParameter> parameters,
+      SequencedMap<String, ConfigSectionDefinition> sections,
+      SequencedMap<String, RemovedParameter> obsolete) {
     this.version = version;
     this.parameters = parameters;
     this.sections = sections;
@@ -75,8 +77,9 @@ public final class ParameterTable {
 
   static ParameterTable parse(ServerVersion version, Map<String, String> rows) {
     ParameterTable table =
-        new ParameterTable(version, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-    rows.forEach((key, text) -> table.add(key, ParameterRowParser.parse(key, text)));
+        new ParameterTable(
+            version, new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+    new TreeMap<>(rows).forEach((key, text) -> table.add(key, ParameterRowParser.parse(key, text)));
     return table;
   }
 
@@ -126,9 +129,13 @@ public final class ParameterTable {
   }
 
   private Optional<ConfigSectionDefinition> plural(String context, String name) {
-    return sections.values().stream()
-        .filter(one -> one.context().equals(context) && one.plural().equals(Optional.of(name)))
-        .findFirst();
+    Optional<String> plural = Optional.of(name);
+    for (ConfigSectionDefinition one : sections.values()) {
+      if (one.plural().equals(plural) && one.context().equals(context)) {
+        return Optional.of(one);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether this server version is at least {@code since}. */
@@ -162,15 +169,14 @@ public final class ParameterTable {
   }
 
   private Optional<ConfigSectionDefinition> typed(ConfigSectionDefinition section) {
-    return sections.values().stream()
-        .filter(other -> other.context().equals(section.context()))
-        .filter(
-            other ->
-                other.kind() instanceof ConfigSectionDefinition.Typed(List<String> types)
-                    && types.stream()
-                        .map(other::innerContext)
-                        .anyMatch(section.innerContext()::equals))
-        .findFirst();
+    for (ConfigSectionDefinition other : sections.values()) {
+      if (other.kind() instanceof ConfigSectionDefinition.Typed(List<String> types)
+          && other.context().equals(section.context())
+          && types.stream().map(other::innerContext).anyMatch(section.innerContext()::equals)) {
+        return Optional.of(other);
+      }
+    }
+    return Optional.empty();
   }
 
   private ParameterLookup.Unknown unknown(String context, String name) {

@@ -26,6 +26,11 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
 
   private static final Pattern SHORT_TAG = Pattern.compile(MAJOR + "(\\.\\d+){0,2}");
 
+  private static final Comparator<ServerVersion> ORDER =
+      Comparator.comparingInt(ServerVersion::major)
+          .thenComparingInt(ServerVersion::minor)
+          .thenComparingInt(ServerVersion::patch);
+
   /** Newer than every real version. It is assumed for an image whose tag has no version. */
   public static final ServerVersion NEWEST =
       new ServerVersion(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
@@ -82,10 +87,7 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
 
   @Override
   public int compareTo(ServerVersion other) {
-    return Comparator.comparingInt(ServerVersion::major)
-        .thenComparingInt(ServerVersion::minor)
-        .thenComparingInt(ServerVersion::patch)
-        .compare(this, other);
+    return ORDER.compare(this, other);
   }
 
   /** Returns the known parts, separated by dots. */

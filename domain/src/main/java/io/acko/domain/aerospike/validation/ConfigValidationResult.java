@@ -4,9 +4,13 @@ import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.failure.RuleDescriptor;
 import io.acko.domain.failure.ValidationFinding;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -93,5 +97,15 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
    */
   public ConfFile conf() {
     return stanza.conf();
+  }
+
+  /** Parses only the namespaces of a configuration, without validating them. */
+  public static List<ParsedConfigSection> namespaces(EffectiveConfig config, ParameterTable table) {
+    SortedMap<String, JsonValue> entries = new TreeMap<>(config.document().entries());
+    // The key is the singular, with or without a label, or the plural.
+    entries.keySet().removeIf(key -> !key.startsWith("namespace"));
+    return new ConfigStanzaReader(table, new ArrayList<>())
+        .read(new JsonObject(entries))
+        .stanzas("namespace");
   }
 }

@@ -3,10 +3,10 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
-import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,17 +30,18 @@ public final class CapacityChecks {
   /**
    * Also fails, without asking for a person, while a breach may be left from the last migration.
    */
-  static List<String> checkUsageKnown(SafetyContext context) {
+  static List<String> checkUsageKnown(SafetyContext context, Reading<List<Assessment>> forecast) {
     // Another check reports that no node responds.
     if (context.nodes().isEmpty()) {
       return List.of();
     }
-    Optional<String> unknown = CapacityFacts.of(context).unknownReason();
+    Optional<String> unknown = forecast.unknownReason();
     if (unknown.isPresent()) {
       return List.of(unknown.get());
     }
     if (isRecounting(context)
-        && !(checkNoRecordsEvicted(context).isEmpty() && checkCapacity(context).isEmpty())) {
+        && !(checkNoRecordsEvicted(context, forecast).isEmpty()
+            && checkCapacity(context, forecast).isEmpty())) {
       return List.of(
           "the nodes are still freeing and counting what they held in the last migration");
     }
@@ -66,8 +67,9 @@ public final class CapacityChecks {
     return failures;
   }
 
-  static List<String> checkNoRecordsEvicted(SafetyContext context) {
-    return checkNoRecordsEvicted(context, assessments(context));
+  static List<String> checkNoRecordsEvicted(
+      SafetyContext context, Reading<List<Assessment>> forecast) {
+    return checkNoRecordsEvicted(context, forecast.known().orElse(List.of()));
   }
 
   static List<String> checkNoRecordsEvicted(SafetyContext context, List<Assessment> assessments) {
@@ -80,8 +82,9 @@ public final class CapacityChecks {
     return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
   }
 
-  static List<String> checkCapacity(SafetyContext context) {
-    return checkCapacity(context, assessments(context), !FullNodes.of(context).isEmpty());
+  static List<String> checkCapacity(SafetyContext context, Reading<List<Assessment>> forecast) {
+    return checkCapacity(
+        context, forecast.known().orElse(List.of()), !FullNodes.of(context).isEmpty());
   }
 
   static List<String> checkCapacity(
@@ -129,10 +132,6 @@ public final class CapacityChecks {
         .lastStable()
         .filter(stable -> context.now().isBefore(stable.since().plus(time)))
         .isPresent();
-  }
-
-  private static List<Assessment> assessments(SafetyContext context) {
-    return CapacityFacts.of(context).map(CapacityFacts::ofEffect).known().orElse(List.of());
   }
 
   /** A separate check verifies that the other nodes have room for the data of a removed pod. */

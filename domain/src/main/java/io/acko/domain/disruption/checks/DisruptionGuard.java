@@ -53,8 +53,7 @@ public final class DisruptionGuard {
   }
 
   private static SafetyResult run(Set<SafetyCheck> checks, SafetyContext context) {
-    List<FailedSafetyCheck> blockers =
-        checks.stream().flatMap(check -> check.run(context).stream()).toList();
+    List<FailedSafetyCheck> blockers = SafetyCheck.runAll(checks, context);
     return blockers.isEmpty()
         ? new SafetyResult.Safe(key(context))
         : new SafetyResult.Unsafe(blockers);

@@ -1,8 +1,14 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.capacity.Assessment;
+import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Reason;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -86,7 +92,7 @@ public enum SafetyCheck {
   REPLICATION_FACTOR_UNCHANGED(
       Reason.REPLICATION_FACTOR_CHANGES, NamespaceHealthChecks::checkReplicationFactorUnchanged),
   /** No namespace is in stop-writes, or the disruption adds room. */
-  NO_STOP_WRITES(Reason.STOP_WRITES, CapacityChecks::checkNoStopWrites),
+  NO_STOP_WRITES(Reason.STOP_WRITES, context -> CapacityChecks.checkNoStopWrites(context)),
   /** Clock skew is below the stop-writes limit. */
   NO_CLOCK_SKEW(Reason.CLOCK_SKEW_TOO_LARGE, MembershipChecks::clocks),
   /**
@@ -136,11 +142,21 @@ public enum SafetyCheck {
 
   // A reference to a static method has no state.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Function<SafetyContext, List<String>> blockers;
+  private final BiFunction<SafetyContext, Reading<List<Assessment>>, List<String>> blockers;
+
+  private final boolean needsForecast;
 
   SafetyCheck(Reason reason, Function<SafetyContext, List<String>> blockers) {
     this.reason = reason;
+    this.blockers = (context, _) -> blockers.apply(context);
+    this.needsForecast = false;
+  }
+
+  SafetyCheck(
+      Reason reason, BiFunction<SafetyContext, Reading<List<Assessment>>, List<String>> blockers) {
+    this.reason = reason;
     this.blockers = blockers;
+    this.needsForecast = true;
   }
 
   /** Returns the reason of the problem that reports a failure of this check. */
@@ -148,7 +164,29 @@ public enum SafetyCheck {
     return reason;
   }
 
+  /** Runs the checks in their order. They share one forecast, which costs more than all of them. */
+  static List<FailedSafetyCheck> runAll(Set<SafetyCheck> checks, SafetyContext context) {
+    Reading<List<Assessment>> forecast =
+        forecast(context, checks.stream().anyMatch(check -> check.needsForecast));
+    List<FailedSafetyCheck> failed = new ArrayList<>();
+    checks.forEach(check -> failed.addAll(check.failures(context, forecast)));
+    return List.copyOf(failed);
+  }
+
   List<FailedSafetyCheck> run(SafetyContext context) {
-    return blockers.apply(context).stream().map(text -> new FailedSafetyCheck(this, text)).toList();
+    return failures(context, forecast(context, needsForecast));
+  }
+
+  private List<FailedSafetyCheck> failures(
+      SafetyContext context, Reading<List<Assessment>> forecast) {
+    return blockers.apply(context, forecast).stream()
+        .map(text -> new FailedSafetyCheck(this, text))
+        .toList();
+  }
+
+  private static Reading<List<Assessment>> forecast(SafetyContext context, boolean isNeeded) {
+    return isNeeded
+        ? CapacityFacts.of(context).map(CapacityFacts::ofEffect)
+        : new Reading.Unknown<>("no forecast was made");
   }
 }

@@ -96,6 +96,9 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
   }
 
   private static boolean isDynamic(ObservedCluster observed, Rack rack) {
+    if (!observed.spec().enableDynamicConfigUpdate()) {
+      return false;
+    }
     ClusterResource resource = observed.resource();
     List<ObservedPod> pods =
         observed.pods().stream().filter(pod -> pod.rack() == rack.id()).toList();

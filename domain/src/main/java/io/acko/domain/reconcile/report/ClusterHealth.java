@@ -7,6 +7,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -67,7 +68,8 @@ record ClusterHealth(
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
   /** Only {@code configPending} refers to {@code requested}, which may not be in effect. */
-  static ClusterHealth of(ObservedCluster observed, ClusterSpec requested, Instant now) {
+  static ClusterHealth of(
+      ObservedCluster observed, ClusterSpec requested, Instant now, ComputationCache cache) {
     ClusterSpec spec = observed.spec();
     List<ObservedPod> serving =
         observed.pods().stream()
@@ -98,7 +100,7 @@ record ClusterHealth(
         membershipProblem(observed, serving, nodes),
         all ? migrations(nodes) : Optional.empty(),
         namespaces,
-        ServiceProblems.of(observed, namespaces, changesConfig));
+        ServiceProblems.of(observed, namespaces, changesConfig, cache));
   }
 
   /** Returns whether the cluster is hibernated and all its pods are gone. */

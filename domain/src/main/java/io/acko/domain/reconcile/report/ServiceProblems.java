@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
@@ -11,6 +10,8 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedService;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceFault;
+import io.acko.domain.policy.Computation;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.NamespaceStatus;
@@ -37,7 +38,8 @@ final class ServiceProblems {
   static List<Problem> of(
       ObservedCluster observed,
       SortedMap<String, NamespaceStatus> namespaces,
-      boolean changesConfig) {
+      boolean changesConfig,
+      ComputationCache cache) {
     List<Problem> problems = new ArrayList<>();
     observed.aerospike().service().faults().stream()
         .collect(
@@ -54,7 +56,7 @@ final class ServiceProblems {
                 .map(reason -> lowCapacity(observed, name, status, reason))
                 .ifPresent(problems::add));
     if (!changesConfig) {
-      drift(observed).ifPresent(problems::add);
+      drift(observed, cache).ifPresent(problems::add);
     }
     return problems.stream().sorted(Problem.BY_URGENCY).toList();
   }
@@ -164,7 +166,7 @@ final class ServiceProblems {
                 .withAction(storage.howToEnlarge() + ", or add nodes"));
   }
 
-  private static Optional<Problem> drift(ObservedCluster observed) {
+  private static Optional<Problem> drift(ObservedCluster observed, ComputationCache cache) {
     SortedMap<String, List<String>> podsByDifference = new TreeMap<>();
     for (Rack rack : observed.spec().racks()) {
       List<ObservedPod> pods =
@@ -175,7 +177,7 @@ final class ServiceProblems {
         continue;
       }
       ExpectedConfig expected =
-          ServerConfig.of(observed.spec(), rack).expected(observed.names(), observed.spec());
+          cache.get(new Computation.ExpectedValues(observed.spec(), rack, observed.names()));
       for (ObservedPod pod : pods) {
         for (String difference :
             observed

@@ -56,7 +56,8 @@ public record StatusCalculator(String operatorVersion) {
   public ClusterStatus calculate(StatusInput input) {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
-    ClusterHealth health = ClusterHealth.of(input.inEffect(), resource.spec(), input.now());
+    ClusterHealth health =
+        ClusterHealth.of(input.inEffect(), resource.spec(), input.now(), input.cache());
     SortedMap<String, Member> members = MemberTracker.of(input);
     List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
     PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);

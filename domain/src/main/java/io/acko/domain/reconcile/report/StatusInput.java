@@ -8,6 +8,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
@@ -39,7 +40,8 @@ public record StatusInput(
     PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,
     WriteRetries retries,
-    Instant now) {
+    Instant now,
+    ComputationCache cache) {
   public StatusInput {
     warnings = List.copyOf(warnings);
   }

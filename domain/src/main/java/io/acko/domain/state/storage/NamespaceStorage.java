@@ -42,7 +42,7 @@ public record NamespaceStorage(
 
   /** Returns the storage of each namespace of a rack. */
   public static List<NamespaceStorage> of(ClusterSpec spec, Rack rack, ObjectNames names) {
-    return ServerConfig.of(spec, rack).validate(names, spec).stanza().stanzas("namespace").stream()
+    return ServerConfig.of(spec, rack).namespaces(names, spec).stream()
         .map(namespace -> of(namespace, spec, rack))
         .toList();
   }

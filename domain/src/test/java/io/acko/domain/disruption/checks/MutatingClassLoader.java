@@ -13,7 +13,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 
 /**
- * Loads a second copy of the domain and its tests, in which {@link SafetyCheck#run} passes its
+ * Loads a second copy of the domain and its tests, in which {@code SafetyCheck.failures} passes its
  * result through {@link SafetyCheckMutation#apply}. Other tests in the JVM are not affected.
  */
 final class MutatingClassLoader extends ClassLoader {
@@ -52,7 +52,8 @@ final class MutatingClassLoader extends ClassLoader {
     return classFile.transformClass(
         classFile.parse(original),
         ClassTransform.transformingMethodBodies(
-            method -> method.methodName().equalsString("run"), MutatingClassLoader::wrapReturn));
+            method -> method.methodName().equalsString("failures"),
+            MutatingClassLoader::wrapReturn));
   }
 
   /** Turns {@code return failures} into {@code return apply(failures, context)}. */

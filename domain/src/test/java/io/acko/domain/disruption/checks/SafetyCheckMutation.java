@@ -30,7 +30,7 @@ final class SafetyCheckMutation {
     return mutation.soleBlockers;
   }
 
-  /** Replaces the result of {@link SafetyCheck#run}. */
+  /** Replaces the result of {@code SafetyCheck.failures}. */
   static List<FailedSafetyCheck> apply(List<FailedSafetyCheck> failures, SafetyContext context) {
     if (failures.isEmpty()
         || context.effect().returns() == Effect.Returns.WITH_VOLUMES

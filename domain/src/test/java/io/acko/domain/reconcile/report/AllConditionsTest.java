@@ -18,6 +18,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -474,7 +475,8 @@ class AllConditionsTest {
                 PersistedOperatorState.EMPTY,
                 List.of(),
                 WriteRetries.NONE,
-                cluster.now()));
+                cluster.now(),
+                new ComputationCache()));
   }
 
   private static Condition condition(ClusterStatus status, ConditionType type) {

@@ -18,6 +18,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteRetries;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -162,6 +163,7 @@ class StatusCalculatorTest {
         PersistedOperatorState.EMPTY,
         List.of(),
         WriteRetries.NONE,
-        Clusters.NOON.plus(later));
+        Clusters.NOON.plus(later),
+        new ComputationCache());
   }
 }
