@@ -782,6 +782,26 @@ spec:
                       \ the acko.io/allow-data-loss annotation allows that for this\
                       \ change. Defaults to false."
                     type: "boolean"
+                  maxMigrationHold:
+                    description: "If the other pods have no room to copy the records\
+                      \ of a pod that is restarted or evicted, they hold migrations\
+                      \ until it is back, for at most this long, such as 30m. Some\
+                      \ records have one running copy meanwhile. With 0s, such a restart\
+                      \ or eviction waits for room instead. Defaults to 5 minutes\
+                      \ plus an allowance for the cold start."
+                    maxLength: 4096
+                    type: "string"
+                  migrationSpeed:
+                    description: "The speed of migrations during restarts, drains\
+                      \ and scaling. Auto raises it where that cannot overload a disk,\
+                      \ Fast raises it further and for all storage, and Unchanged\
+                      \ never does. It is never raised if aerospikeConfig sets migrate-threads,\
+                      \ migrate-max-num-incoming or migrate-sleep. Defaults to Auto."
+                    enum:
+                    - "Auto"
+                    - "Fast"
+                    - "Unchanged"
+                    type: "string"
                   onPlannedRestart:
                     description: "What happens to the stored records of a pod that\
                       \ the operator restarts. With Keep, the server reads them again,\

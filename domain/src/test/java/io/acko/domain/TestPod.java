@@ -10,6 +10,7 @@ import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public final class TestPod {
   private Readiness readiness;
   private Optional<ObservedVolumeInit> volumes;
   private Optional<ObservedRefill> refill;
+  private Optional<Duration> migrationHold;
   private Optional<Instant> creationTime;
 
   private TestPod(ObservedPod pod) {
@@ -43,6 +45,7 @@ public final class TestPod {
     readiness = pod.readiness();
     volumes = pod.volumes();
     refill = pod.refill();
+    migrationHold = pod.migrationHold();
     creationTime = pod.creationTime();
   }
 
@@ -73,6 +76,7 @@ public final class TestPod {
                 none),
             new Containers(ServerContainerState.READY, Optional.empty(), none, none),
             new Readiness(true, Optional.empty(), false, false, false, false),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));
@@ -196,6 +200,11 @@ public final class TestPod {
     return this;
   }
 
+  public TestPod migrationHold(Optional<Duration> value) {
+    migrationHold = value;
+    return this;
+  }
+
   public TestPod creationTime(Optional<Instant> value) {
     creationTime = value;
     return this;
@@ -215,6 +224,7 @@ public final class TestPod {
         readiness,
         volumes,
         refill,
+        migrationHold,
         creationTime);
   }
 }

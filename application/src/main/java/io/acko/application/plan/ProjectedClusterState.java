@@ -94,6 +94,7 @@ public final class ProjectedClusterState {
                 /* ready= */ true, Optional.empty(), false, false, false, false),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     return cluster.withPreflightPods(pods);
   }

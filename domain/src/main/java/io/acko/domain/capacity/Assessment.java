@@ -2,6 +2,7 @@ package io.acko.domain.capacity;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -59,6 +60,32 @@ public record Assessment(
             .isPresent();
   }
 
+  /**
+   * Returns whether a hold of migrations puts off the breaches until the pod is back. They occur
+   * only if the hold ends before that.
+   */
+  public boolean isHeld() {
+    return before.holds() == HoldSupport.AVAILABLE && needsHold();
+  }
+
+  /** Returns whether the copying would get all servers killed. Migrations ignore stop-writes. */
+  public boolean exhaustsMemory() {
+    return breaches().stream().anyMatch(breach -> breach.limit() == Limit.POD_MEMORY);
+  }
+
+  /** A hold covers one pod, because it ends when a second one leaves. */
+  private boolean needsHold() {
+    return change == Change.ABSENCE
+        && after.nodes().size() == before.layout().nodes().size() - 1
+        && !breaches().isEmpty()
+        && !exhaustsMemory();
+  }
+
+  /** Returns why no hold avoids the breaches, if one could. */
+  public Optional<String> holdObstacle() {
+    return needsHold() && !isHeld() ? Optional.of(before.holds().obstacle()) : Optional.empty();
+  }
+
   /** Returns the first breach of each namespace that has this outcome. */
   public SortedMap<String, Usage> breaches(Limit.Outcome outcome) {
     SortedMap<String, Usage> first = new TreeMap<>();
@@ -107,7 +134,7 @@ public record Assessment(
 
   /** Returns the cluster that the next change finds. */
   public ClusterCapacity completed() {
-    return new ClusterCapacity(loads, after.withEach(NodeCapacity::running));
+    return new ClusterCapacity(loads, after.withEach(NodeCapacity::running), before.holds());
   }
 
   Assessment with(Layout other) {
@@ -119,7 +146,7 @@ public record Assessment(
         change,
         situation,
         before.grownBy(factor),
-        new ClusterCapacity(loads, after).grownBy(factor).loads(),
+        new ClusterCapacity(loads, after, before.holds()).grownBy(factor).loads(),
         after);
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,11 @@ import java.util.stream.Stream;
  *
  * @param loads by namespace
  */
-public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
+public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSupport holds) {
+  /** Cautious rates of a cold start, for a network disk and one core. */
+  private static final double LOADED_BYTES_PER_SECOND = 50e6;
+
+  private static final double LOADED_RECORDS_PER_SECOND = 50e3;
 
   /**
    * Measures a cluster. A member that does not serve is taken to be like the others.
@@ -86,7 +91,30 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
     return Forecast.of(loads, layout, Forecast.Margin.INCLUDED);
   }
 
-  /** The other nodes restore the replicas as soon as a node has left, even if it returns. */
+  /** Estimates the longest time that a server needs to load its records; zero for memory. */
+  public Duration coldStart() {
+    return Duration.ofSeconds(
+        (long)
+            Math.ceil(layout.nodes().stream().mapToDouble(this::coldStartSeconds).max().orElse(0)));
+  }
+
+  private double coldStartSeconds(NodeCapacity node) {
+    double seconds = 0;
+    for (Map.Entry<String, Load> namespace : loads.entrySet()) {
+      NodeStorage storage = node.namespaces().get(namespace.getKey());
+      if (storage != null && storage.limits().medium() != NamespaceLimits.Medium.MEMORY) {
+        // The server also reads the freed blocks, which in time are all the others.
+        seconds +=
+            (double) storage.limits().totalBytes() / LOADED_BYTES_PER_SECOND
+                + namespace.getValue().records()
+                    * layout.share(namespace.getKey())
+                    / LOADED_RECORDS_PER_SECOND;
+      }
+    }
+    return seconds;
+  }
+
+  /** Assesses the copying that restores the replicas. It starts at once, or when a hold ends. */
   public Assessment whileAway(List<String> pods) {
     Layout others = layout.without(pods);
     SortedMap<String, Load> copied = new TreeMap<>(loads);
@@ -149,14 +177,14 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
 
   /** Returns the cluster after a change. */
   public ClusterCapacity with(Layout other) {
-    return new ClusterCapacity(loads, other);
+    return new ClusterCapacity(loads, other, holds);
   }
 
   /** Returns the cluster with this many times its records. */
   public ClusterCapacity grownBy(double factor) {
     SortedMap<String, Load> grown = new TreeMap<>(loads);
     grown.replaceAll((_, load) -> load.times(factor));
-    return new ClusterCapacity(grown, layout);
+    return new ClusterCapacity(grown, layout, holds);
   }
 
   /** Leaves out the evictions of the namespaces in which the user accepts them. */
@@ -173,7 +201,7 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
                     /* evictable= */ false,
                     Optional.empty())
                 : load);
-    return new ClusterCapacity(changed, layout);
+    return new ClusterCapacity(changed, layout, holds);
   }
 
   private Assessment assess(Assessment.Change change, String situation, Layout after) {

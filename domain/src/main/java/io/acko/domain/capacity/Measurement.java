@@ -75,8 +75,8 @@ final class Measurement {
     return new Reading.Known<>(
         new ClusterCapacity(
             loads,
-            serving.withMore(
-                members.stream().filter(pod -> serving.node(pod).isEmpty()).toList())));
+            serving.withMore(members.stream().filter(pod -> serving.node(pod).isEmpty()).toList()),
+            HoldSupport.of(observed, members)));
   }
 
   private static boolean hasJoined(Map<String, ObservedNamespace> namespaces) {

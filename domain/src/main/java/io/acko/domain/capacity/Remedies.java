@@ -211,7 +211,11 @@ final class Remedies {
     }
     ClusterCapacity cluster = assessment.before();
     return cluster.layout().nodes().stream()
-        .allMatch(node -> cluster.whileAway(List.of(node.pod())).breaches().isEmpty());
+        .map(node -> cluster.whileAway(List.of(node.pod())))
+        .allMatch(
+            away ->
+                away.breaches().isEmpty()
+                    || (away.isHeld() && away.breaches(Limit.Outcome.EVICTS).isEmpty()));
   }
 
   private String settingChange(String remedy) {

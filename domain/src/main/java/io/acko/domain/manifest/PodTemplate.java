@@ -235,7 +235,12 @@ public record PodTemplate(
       ports.add(containerPort(one.text(), config.number(one)));
     }
     List<JsonObject> variables =
-        new ArrayList<>(List.of(POD_NAME, env(ServerProbes.VARIABLE, ServerProbes.SCRIPT)));
+        new ArrayList<>(
+            List.of(
+                POD_NAME,
+                env(ServerProbes.VARIABLE, ServerProbes.SCRIPT),
+                env(MigrationAgent.VARIABLE, MigrationAgent.SCRIPT),
+                env(MigrationAgent.PORT_VARIABLE, String.valueOf(port))));
     Optional<Integer> admin = adminPort();
     if (admin.isPresent()) {
       ports.add(containerPort(ObjectNames.ADMIN_PORT, admin.get()));
@@ -247,6 +252,7 @@ public record PodTemplate(
         .put("startupProbe", ServerProbes.startup(names, port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
+        .put("lifecycle", MigrationAgent.lifecycle())
         .put("env", JsonArray.of(variables))
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())

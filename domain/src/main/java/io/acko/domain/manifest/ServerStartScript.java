@@ -4,8 +4,9 @@ import io.acko.domain.observation.PodProblem;
 import java.util.List;
 
 /**
- * The command of the server container. It raises the limit of open files, runs the server, and
- * reports why the server failed in the termination message, which {@link PodProblem} parses.
+ * The command of the server container. It raises the limit of open files, runs the server and the
+ * {@link MigrationAgent}, and reports why the server failed in the termination message, which
+ * {@link PodProblem} parses.
  */
 final class ServerStartScript {
 
@@ -83,13 +84,17 @@ final class ServerStartScript {
       "$@" >&3 2>&3 3>&- &
       server=$!
       exec 3>&-
+      bash -c 'eval "$AGENT_VARIABLE"' agent &
+      agent=$!
       # A trapped signal interrupts wait.
       while kill -0 "$server"; do wait "$server"; done 2>/dev/null
       wait "$server" 2>/dev/null
       code=$?
+      kill "$agent" 2>/dev/null
       wait "$reporter"
       exit "$code"
       """
+          .replace("AGENT_VARIABLE", MigrationAgent.VARIABLE)
           .replace("JOINED_FILE", ServerProbes.JOINED_FILE)
           .replace("NEVER_STARTED", PodProblem.NEVER_STARTED);
 

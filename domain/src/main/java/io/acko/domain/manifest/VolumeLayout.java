@@ -70,6 +70,9 @@ record VolumeLayout(
       JsonObject field = annotationRef(ObjectNames.ADVERTISED_ADDRESSES);
       volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, "addresses", field));
     }
+    volumes.add(
+        annotationVolume(
+            ObjectNames.MIGRATION_HOLD_VOLUME, MigrationAgent.FILE, ObjectNames.MIGRATION_HOLD));
     if (gated) {
       volumes.add(annotationVolume(GATE_VOLUME, "state", ObjectNames.READINESS_GATE_STATE));
     }
@@ -98,6 +101,7 @@ record VolumeLayout(
     mounts.addAll(dataMounts());
     mounts.add(CONFIG_MOUNT);
     mounts.add(CONFIG_MAP_MOUNT);
+    mounts.add(readOnlyMount(ObjectNames.MIGRATION_HOLD_VOLUME, MigrationAgent.DIRECTORY));
     if (gated) {
       mounts.add(readOnlyMount(GATE_VOLUME, "/readiness-gate"));
     }

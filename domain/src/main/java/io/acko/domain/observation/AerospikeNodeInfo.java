@@ -1,5 +1,7 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;
@@ -31,5 +33,17 @@ public record AerospikeNodeInfo(
             Optional.ofNullable(all.get(namespace))
                 .map(ObservedNamespace::masterObjects)
                 .orElse(new Reading.Known<>(0L)));
+  }
+
+  /** Returns the request under which the migration settings are temporary, if there is one. */
+  public Optional<MigrationRequest> migrationRequest() {
+    return MigrationRequest.in(service.config());
+  }
+
+  /** Returns whether migrations are pending, and the pod's agent has stopped them. */
+  public boolean holdsMigrations() {
+    return migrationRequest().equals(Optional.of(MigrationRequest.HOLD))
+        && service.config().has(RunningConfig.SERVICE, MigrationRequest.THREADS, "0")
+        && migrations.arePending();
   }
 }

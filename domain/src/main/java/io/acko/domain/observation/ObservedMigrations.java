@@ -14,4 +14,10 @@ import io.acko.domain.failure.Reading;
 public record ObservedMigrations(
     Reading<Boolean> allowed,
     Reading<Long> partitionsRemaining,
-    Reading<Long> partitionGeneration) {}
+    Reading<Long> partitionGeneration) {
+
+  /** Returns whether partitions are known to remain. */
+  public boolean arePending() {
+    return partitionsRemaining.map(left -> left > 0).is(true);
+  }
+}

@@ -5,6 +5,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Set;
  *     keeps it
  * @param volumes the progress of volume initialization; absent if the pod starts without it
  * @param refill absent if the pod has no init container for a refill
+ * @param migrationHold the annotation {@link ObjectNames#MIGRATION_HOLD}
  */
 public record ObservedPod(
     String name,
@@ -32,6 +34,7 @@ public record ObservedPod(
     Readiness readiness,
     Optional<ObservedVolumeInit> volumes,
     Optional<ObservedRefill> refill,
+    Optional<Duration> migrationHold,
     Optional<Instant> creationTime) {
 
   /**
@@ -115,6 +118,19 @@ public record ObservedPod(
       boolean gateSatisfied,
       boolean gateOpen,
       boolean evicted) {}
+
+  /** Parses the seconds of a migration hold. Like the pod, it takes other text for no hold. */
+  public static Duration parseHold(String seconds) {
+    return seconds.matches("[1-9][0-9]{0,11}")
+        ? Duration.ofSeconds(Long.parseLong(seconds))
+        : Duration.ZERO;
+  }
+
+  /** Returns whether the pod restores temporary migration settings by itself. Older ones do not. */
+  public boolean hasMigrationAgent() {
+    return revision.serverMounts().stream()
+        .anyMatch(mount -> mount.volume().equals(ObjectNames.MIGRATION_HOLD_VOLUME));
+  }
 
   /** Returns the kind and name of the pod. */
   public ObjectRef ref() {
@@ -227,6 +243,7 @@ public record ObservedPod(
         readiness,
         volumes,
         refill,
+        migrationHold,
         creationTime);
   }
 

@@ -34,5 +34,8 @@ public final class StartupFiles {
   /** How long that pod waits. It outlasts a restart or a failover of the operator. */
   public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
 
+  /** The seconds of a migration hold, for a pod that has no annotation with them yet. */
+  public static final String MIGRATION_HOLD = "migration-hold";
+
   private StartupFiles() {}
 }

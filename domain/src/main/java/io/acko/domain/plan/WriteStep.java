@@ -1,6 +1,7 @@
 package io.acko.domain.plan;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A write to the API server or a command to Aerospike nodes, as part of a plan. */
 public sealed interface WriteStep {
@@ -262,6 +264,14 @@ public sealed interface WriteStep {
     public SendInfoCommands {
       nodes = List.copyOf(nodes);
       commands = List.copyOf(commands);
+    }
+
+    /** Migrations also end at the usual speed. */
+    @Override
+    public boolean isBestEffort() {
+      return Stream.of(MigrationRequest.values())
+          .anyMatch(
+              request -> request.raisesSpeed() && commands.equals(List.of(request.command())));
     }
 
     @Override

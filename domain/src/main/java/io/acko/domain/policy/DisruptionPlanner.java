@@ -1,9 +1,12 @@
 package io.acko.domain.policy;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
@@ -96,6 +99,7 @@ public final class DisruptionPlanner {
       ReconcileContext context, DisruptionRequest request, List<WriteStep> steps) {
     List<WriteStep> all = new ArrayList<>(steps);
     if (request.type() instanceof DisruptionType.Restart) {
+      all.addAll(0, hold(context, request));
       // After the pods: if a pod cannot be deleted, it must not keep running on a terminating PVC.
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
     }
@@ -103,6 +107,14 @@ public final class DisruptionPlanner {
         List.copyOf(all),
         Optional.of(context.operatorState()),
         Optional.of(context.operatorState()));
+  }
+
+  /** The pod's preStop hook does the same, but its failure would not stop the restart. */
+  private static List<WriteStep> hold(ReconcileContext context, DisruptionRequest restart) {
+    if (!MigrationHold.appliesTo(context.safety().with(Effect.of(restart, context.safety())))) {
+      return List.of();
+    }
+    return context.request(MigrationRequest.HOLD, (pod, _) -> !restart.pods().contains(pod));
   }
 
   private static PolicyResult blocked(

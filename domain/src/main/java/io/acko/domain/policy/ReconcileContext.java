@@ -1,6 +1,7 @@
 package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
@@ -8,9 +9,12 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.DisruptionProgress;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
@@ -30,6 +34,7 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The input of a {@link ReconcilePolicy}.
@@ -187,6 +192,26 @@ public record ReconcileContext(
         .filter(object -> !object.terminating())
         .<WriteStep>map(object -> WriteStep.Delete.of(object, why))
         .toList();
+  }
+
+  /** Returns the step that sends a request to the selected pods that have an agent, if any do. */
+  public List<WriteStep> request(
+      MigrationRequest request, BiPredicate<String, AerospikeNodeInfo> selected) {
+    List<AerospikeEndpoint> servers =
+        observed().pods().stream()
+            .filter(ObservedPod::hasMigrationAgent)
+            .filter(
+                pod ->
+                    observed()
+                        .node(pod.name())
+                        .map(node -> selected.test(pod.name(), node))
+                        .is(true))
+            .flatMap(pod -> pod.node().stream())
+            .toList();
+    return servers.isEmpty()
+        ? List.of()
+        : List.of(
+            new WriteStep.SendInfoCommands(names().self(), servers, List.of(request.command())));
   }
 
   /** Returns the object if this AerospikeCluster is its controller or may adopt it. */

@@ -39,10 +39,12 @@ import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
 import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
+import io.acko.domain.policy.runtime.MigrationSpeedPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
 import io.acko.domain.policy.safety.CapacityGuardPolicy;
 import io.acko.domain.policy.safety.DataLossGuardPolicy;
 import io.acko.domain.policy.safety.LateWriteFencingPolicy;
+import io.acko.domain.policy.safety.MigrationHoldPolicy;
 import io.acko.domain.policy.safety.PdbPolicy;
 import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.policy.startup.AccessAddressPolicy;
@@ -92,6 +94,8 @@ final class ReconcilePipeline {
       case ACTIVE -> {
         validate(plan);
         protect(plan);
+        // The policies below wait for migrations, and a wait must not block this one.
+        plan.addProtective(new MigrationSpeedPolicy());
         prepare(plan);
         converge(plan);
         disrupt(plan);
@@ -130,6 +134,7 @@ final class ReconcilePipeline {
     plan.addProtective(new ReadinessGatePolicy());
     plan.addProtective(new PodDependenciesPolicy());
     plan.addProtective(new AccessAddressPolicy());
+    plan.addProtective(new MigrationHoldPolicy());
     plan.addProtective(DISRUPTION_BUDGET);
     // A delayed write of a cancelled disruption must fail before another disruption starts.
     plan.addProtective(new LateWriteFencingPolicy());

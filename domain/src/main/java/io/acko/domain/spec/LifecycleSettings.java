@@ -26,7 +26,8 @@ public record LifecycleSettings(
     boolean refillsOnRestart,
     Optional<String> allowDowngradeTo,
     Optional<Duration> replaceLostPodsAfter,
-    List<String> cacheNamespaces) {
+    List<String> cacheNamespaces,
+    MigrationSettings migrations) {
 
   /** Parses the section of a spec, merged or not: a template cannot set it. */
   public static LifecycleSettings in(JsonObject spec) {
@@ -39,6 +40,7 @@ public record LifecycleSettings(
         lifecycle.has("onPlannedRestart", "Refill"),
         lifecycle.nonEmptyText("allowDowngradeTo"),
         lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration),
-        lifecycle.list("cacheNamespaces").texts());
+        lifecycle.list("cacheNamespaces").texts(),
+        MigrationSettings.in(lifecycle));
   }
 }

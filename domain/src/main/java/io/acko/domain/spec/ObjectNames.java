@@ -128,6 +128,12 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** Pod annotation: whether that init container may empty the storage. */
   public static final String REFILL_COMMAND = "acko.io/refill-command";
 
+  /** Pod annotation: for how many seconds migrations are held when a pod leaves; 0 for no hold. */
+  public static final String MIGRATION_HOLD = "acko.io/migration-hold";
+
+  /** The volume with that annotation. Only pods with the migration agent have it. */
+  public static final String MIGRATION_HOLD_VOLUME = "aerospike-migration-hold";
+
   /** The init container that creates the server's directories on its volumes. */
   public static final String DIRECTORIES_CONTAINER = "aerospike-directories";
 

@@ -71,7 +71,8 @@ public record ChangeProgress(
     return Math.clamp(totalPods == 0 ? migrated : pods / totalPods, 0, 1);
   }
 
-  private static String text(Duration time) {
+  /** Formats a time for a message. */
+  public static String text(Duration time) {
     if (time.compareTo(SHOWN_IN_SECONDS) < 0) {
       return time.toSeconds() + "s";
     }

@@ -574,7 +574,7 @@ public enum Reason implements ApiEnum {
       "PartitionsMigrating",
       Category.WAITING,
       "partitions are migrating between Aerospike nodes",
-      "wait; migrate-threads and migrate-sleep control the speed"),
+      "wait; spec.lifecycle.migrationSpeed: Fast shortens the migrations of planned changes"),
   CLUSTER_KEY_MISMATCH(
       "ClusterKeyMismatch",
       Category.WAITING,
@@ -620,6 +620,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "it is not known yet whether the records fit during a change",
       "wait; if it persists, repair the Aerospike node named in the message"),
+  HOLD_NOT_PREPARED(
+      "HoldNotPrepared",
+      Category.WAITING,
+      "the records fit only if migrations are held, and a pod does not have the annotation for that yet",
+      "wait; if it persists, check that the operator may patch pods"),
   RECORD_COUNT_UNKNOWN(
       "RecordCountUnknown",
       Category.WAITING,
@@ -705,6 +710,11 @@ public enum Reason implements ApiEnum {
       Category.PLANNED,
       "pods are being restarted, evicted, added or removed as planned, and the cluster is not stable yet",
       "no action needed; do not delete another pod meanwhile"),
+  MIGRATIONS_HELD(
+      "MigrationsHeld",
+      Category.PLANNED,
+      "the nodes do not copy the records of an absent pod, because they would not fit, so some records have one running copy",
+      "do not stop another pod; if this one needs longer, raise spec.lifecycle.maxMigrationHold"),
   TTL_WRITES_DISABLED(
       "TtlWritesDisabled",
       Category.SERVICE_NOTE,

@@ -156,7 +156,8 @@ class ForecastTest {
             hasCutoff ? Optional.of(Clusters.NOON) : Optional.empty());
     return new ClusterCapacity(
         Map.of(NAME, load),
-        new Layout(PODS.stream().map(pod -> node(pod, limit, room)).toList(), Map.of(NAME, 2)));
+        new Layout(PODS.stream().map(pod -> node(pod, limit, room)).toList(), Map.of(NAME, 2)),
+        HoldSupport.FORBIDDEN);
   }
 
   /**

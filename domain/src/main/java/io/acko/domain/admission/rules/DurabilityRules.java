@@ -2,6 +2,7 @@ package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.config.NamespaceDefaults;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +37,13 @@ final class DurabilityRules {
               "spec.lifecycle.replaceLostPodsAfter",
               "'{}' is not a positive duration",
               "use a value such as 5m or 1h30m, or remove the field",
-              FieldCheck.ifNotDuration()));
+              FieldCheck.ifNotDuration()),
+          ValidationRule.error(
+              "max-migration-hold-malformed",
+              "spec.lifecycle.maxMigrationHold",
+              "'{}' is not a duration of whole seconds",
+              "use a value such as 30m, or 0s to forbid holds",
+              FieldCheck.ifText(text -> MigrationSettings.parseHold(text).isEmpty())));
 
   private DurabilityRules() {}
 

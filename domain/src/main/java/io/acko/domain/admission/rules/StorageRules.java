@@ -23,7 +23,8 @@ final class StorageRules {
           ObjectNames.WRITABLE_VOLUME,
           "aerospike-order",
           ObjectNames.REFILL_CONTAINER,
-          "aerospike-readiness-gate");
+          "aerospike-readiness-gate",
+          ObjectNames.MIGRATION_HOLD_VOLUME);
 
   static final List<ValidationRule> ALL =
       List.of(

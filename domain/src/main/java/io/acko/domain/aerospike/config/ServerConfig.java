@@ -7,6 +7,7 @@ import io.acko.domain.aerospike.conffile.ConfSetting;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ConfigDiff;
 import io.acko.domain.aerospike.diff.ExpectedConfig;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
@@ -269,6 +270,13 @@ public record ServerConfig(Optional<JsonObject> document) {
         ? service
         : service.with(
             List.of(new ConfSetting("min-cluster-size", List.of(String.valueOf(quorum)))));
+  }
+
+  /** Returns whether the user has chosen a speed for migrations. */
+  public boolean setsMigrationSpeed() {
+    JsonObject config = document.orElse(JsonObject.EMPTY);
+    return Stream.concat(Stream.of(config.map("service")), config.objects("namespaces"))
+        .anyMatch(section -> MigrationRequest.PARAMETERS.stream().anyMatch(section::has));
   }
 
   /** Returns the configured {@code min-cluster-size}, or 1. */

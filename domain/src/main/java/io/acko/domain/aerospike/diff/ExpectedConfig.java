@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.diff;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -58,11 +59,14 @@ public final class ExpectedConfig {
   /** Describes each reported value that differs, together with the expected one. */
   public List<String> differences(RunningConfig running) {
     List<String> differences = new ArrayList<>();
+    List<String> temporary =
+        MigrationRequest.in(running).isPresent() ? MigrationRequest.PARAMETERS : List.of();
     for (String section : running.sections().keySet()) {
       boolean isSet = section.indexOf('/') != section.lastIndexOf('/');
       for (Value expected : bySection.getOrDefault(section, isSet ? ofUnlistedSet : List.of())) {
         String actual = running.text(section, expected.key()).orElse(expected.text());
-        if (!signed(actual).equalsIgnoreCase(signed(expected.text()))) {
+        if (!signed(actual).equalsIgnoreCase(signed(expected.text()))
+            && !temporary.contains(expected.key())) {
           differences.add(
               "%s %s in %s, but the spec has %s%s"
                   .formatted(

@@ -5,6 +5,7 @@ import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.FullNodes;
+import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
@@ -91,9 +92,12 @@ public final class CapacityChecks {
       SafetyContext context, List<Assessment> assessments, boolean hasFullNode) {
     for (Assessment assessment : assessments) {
       Collection<Usage> breaches = assessment.breaches(Limit.Outcome.STOPS_WRITES).values();
-      if (!breaches.isEmpty() && !mayStopWrites(context, assessment, hasFullNode)) {
+      if (!breaches.isEmpty()
+          && !assessment.isHeld()
+          && !mayStopWrites(context, assessment, hasFullNode)) {
         return List.of(
             breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
+                + assessment.holdObstacle().map(why -> " (" + why + ")").orElse("")
                 + "; "
                 + assessment.advice());
       }
@@ -101,12 +105,22 @@ public final class CapacityChecks {
     return List.of();
   }
 
+  /** Each pod must know of the hold: the one that leaves begins it, and the others end it. */
+  static List<String> checkHoldPrepared(SafetyContext context, Reading<List<Assessment>> forecast) {
+    if (forecast.known().orElse(List.of()).stream().noneMatch(Assessment::isHeld)) {
+      return List.of();
+    }
+    return MigrationHold.unprepared(context).stream()
+        .map(pod -> pod + " has not been told to hold migrations yet")
+        .toList();
+  }
+
   /** A restart that adds room may stop writes if a node is full already, or nothing else helps. */
   static boolean mayStopWrites(SafetyContext context, Assessment assessment, boolean hasFullNode) {
     return context.effect().returns() == Effect.Returns.AS_SPECIFIED
         && assessment.change() == Assessment.Change.ABSENCE
-        // Migrations ignore stop-writes, so the other servers would be killed together.
-        && assessment.breaches().stream().noneMatch(breach -> breach.limit() == Limit.POD_MEMORY)
+        && !assessment.isHeld()
+        && !assessment.exhaustsMemory()
         && assessment.breaches(Limit.Outcome.STOPS_WRITES).keySet().stream()
             .allMatch(name -> FullNodes.addsRoom(context, assessment.before().layout(), name))
         && (hasFullNode || assessment.remedies().isEmpty());

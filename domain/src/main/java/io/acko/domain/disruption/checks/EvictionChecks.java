@@ -44,6 +44,8 @@ public record EvictionChecks(SafetyContext context) {
     return DisruptionGuard.stableKey(context)
         .filter(_ -> !context.spec().disruptionBudgetDisabled())
         .flatMap(_ -> risk(1))
+        // The same reconcile annotates the pods.
+        .filter(risk -> risk.check() != SafetyCheck.HOLD_PREPARED)
         .map(
             risk ->
                 REFUSAL

@@ -86,7 +86,7 @@ public final class IncompleteReplicas {
             _ ->
                 !full
                     && RefillRequest.namespaces(context).contains(name)
-                    && PlannedRefills.keepsAllReplicas(context, name));
+                    && PlannedRefills.mayEmpty(context, name));
   }
 
   /** Returns why a node other than the targets may lack writes; it follows the namespace's name. */

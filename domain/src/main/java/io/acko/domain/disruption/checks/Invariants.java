@@ -4,6 +4,7 @@ import static io.acko.domain.disruption.checks.SafetyCheck.DATA_PERSISTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_CAPACITY;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.GENERATION_OBSERVED;
+import static io.acko.domain.disruption.checks.SafetyCheck.HOLD_PREPARED;
 import static io.acko.domain.disruption.checks.SafetyCheck.INTEGRITY;
 import static io.acko.domain.disruption.checks.SafetyCheck.ISOLATED_NODE_EMPTY;
 import static io.acko.domain.disruption.checks.SafetyCheck.KEY_CHANGED;
@@ -168,6 +169,9 @@ final class Invariants {
     }
     if (needsRoom()) {
       require(ENOUGH_CAPACITY);
+    }
+    if (effect.takesCopyAway() && !shrinksCluster() && !effect.endsStall()) {
+      require(HOLD_PREPARED);
     }
     if (effect.returns() == Returns.AS_SPECIFIED) {
       require(RESTART_EFFECTIVE);

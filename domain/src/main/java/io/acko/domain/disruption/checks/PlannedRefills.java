@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -90,7 +91,7 @@ public final class PlannedRefills {
     boolean stable =
         !context.effect().endsStall()
             && context.targets().size() == 1
-            && stored.stream().allMatch(name -> keepsAllReplicas(context, name))
+            && stored.stream().allMatch(name -> mayEmpty(context, name))
             && stored.stream().noneMatch(name -> IncompleteReplicas.forbidRefill(context, name));
     return Optional.of(
         new RefillPlan(
@@ -101,20 +102,26 @@ public final class PlannedRefills {
                             && isReplicated(
                                 context.nodes(), name, ObservedNamespace::replicationFactor))
                 .toList(),
-            CapacityFacts.of(context)
-                .map(
-                    facts ->
-                        facts.cluster().whileAway(context.targets()).forecast().reached().stream()
-                            .allMatch(Usage::evicts))
-                .is(true)));
+            !MigrationHold.appliesTo(context)
+                && CapacityFacts.of(context)
+                    .map(
+                        facts ->
+                            facts
+                                .cluster()
+                                .whileAway(context.targets())
+                                .forecast()
+                                .reached()
+                                .stream()
+                                .allMatch(Usage::evicts))
+                    .is(true)));
   }
 
   /**
-   * Returns whether every record has all its replicas while the target is empty, or the user
-   * accepts fewer. Otherwise one crash during the refill would make records read as absent.
+   * Returns whether the other nodes allow a refill, or the user accepts the risk: with too few of
+   * them, one crash during the refill would make records read as absent.
    */
-  static boolean keepsAllReplicas(SafetyContext context, String namespace) {
-    return canRestoreReplicas(context, namespace) || context.dataLossOverride().covers(namespace);
+  static boolean mayEmpty(SafetyContext context, String namespace) {
+    return allowsRefill(context, namespace) || context.dataLossOverride().covers(namespace);
   }
 
   /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
@@ -128,7 +135,7 @@ public final class PlannedRefills {
             .filter(_ -> all.nodes().size() >= resource.spec().size())
             .flatMap(
                 pod -> RefillRequest.namespaces(resource.spec(), resource.names(), pod).stream())
-            .filter(name -> !canRestoreReplicas(withoutOne, name));
+            .filter(name -> !allowsRefill(withoutOne, name));
     return Stream.concat(
             DeletedRecords.withoutSpareNode(resource.spec(), resource.names()), withoutRoom)
         .distinct()
@@ -151,9 +158,9 @@ public final class PlannedRefills {
             .allMatch(one -> factor.apply(one).map(replicas -> replicas >= 2).is(true));
   }
 
-  private static boolean canRestoreReplicas(SafetyContext context, String namespace) {
+  private static boolean allowsRefill(SafetyContext context, String namespace) {
     return CapacityFacts.of(context)
-        .map(facts -> facts.canRestoreReplicas(context.targets(), namespace))
+        .map(facts -> facts.allowsRefill(context.targets(), namespace))
         .is(true);
   }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Forecast;
 import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.NodeCapacity;
 import io.acko.domain.capacity.NodeMemory;
@@ -63,7 +64,7 @@ public final class CapacityFacts {
     Set<String> emptied = new TreeSet<>(RestartDataLoss.namespaces(context));
     pods.stream()
         .flatMap(pod -> RefillRequest.namespaces(context, pod))
-        .filter(name -> canRestoreReplicas(pods, name) || context.dataLossOverride().covers(name))
+        .filter(name -> allowsRefill(pods, name) || context.dataLossOverride().covers(name))
         .forEach(emptied::add);
     return List.of(
         cluster.whileAway(pods),
@@ -85,15 +86,25 @@ public final class CapacityFacts {
     return List.of(judged.whileAway(pods), judged.starting(pods, node -> node.restarted(emptied)));
   }
 
-  /** Returns whether the other nodes are enough, and have the room, for all replicas. */
-  public boolean canRestoreReplicas(List<String> pods, String namespace) {
+  /**
+   * Returns whether the other nodes are enough for all replicas, and have the room for them or hold
+   * migrations. Under a hold, some records have one running copy with or without a refill.
+   */
+  public boolean allowsRefill(List<String> pods, String namespace) {
     long staying =
         cluster.layout().without(pods).nodes().stream()
             .filter(node -> node.namespaces().containsKey(namespace))
             .count();
-    return staying >= cluster.layout().replicas().getOrDefault(namespace, 1)
-        && cluster.whileAway(pods).forecast().reached().stream()
-            .noneMatch(usage -> !usage.evicts() && usage.namespace().equals(namespace));
+    if (staying < cluster.layout().replicas().getOrDefault(namespace, 1)) {
+      return false;
+    }
+    Assessment away = cluster.whileAway(pods);
+    Forecast expected =
+        away.isHeld()
+            ? Forecast.of(cluster.loads(), cluster.layout(), Forecast.Margin.NONE)
+            : away.forecast();
+    return expected.reached().stream()
+        .noneMatch(usage -> !usage.evicts() && usage.namespace().equals(namespace));
   }
 
   /**

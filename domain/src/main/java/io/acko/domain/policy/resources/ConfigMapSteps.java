@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -20,6 +21,7 @@ import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,11 @@ final class ConfigMapSteps {
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
             : JsonObject.EMPTY;
     JsonObject members = membersToReach(context);
+    Duration deadline = MigrationHold.desired(context.safety());
+    JsonObject hold =
+        deadline.isZero()
+            ? JsonObject.EMPTY
+            : JsonObject.of(StartupFiles.MIGRATION_HOLD, String.valueOf(deadline.toSeconds()));
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {
@@ -56,7 +63,8 @@ final class ConfigMapSteps {
               backup,
               startupFiles(context.observed(), rack.id(), mark)
                   .overlaidBy(refillDue)
-                  .overlaidBy(members));
+                  .overlaidBy(members)
+                  .overlaidBy(hold));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;

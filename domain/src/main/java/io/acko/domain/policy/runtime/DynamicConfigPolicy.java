@@ -1,10 +1,13 @@
 package io.acko.domain.policy.runtime;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.Reason;
 import java.util.Optional;
 
 /**
@@ -26,6 +29,13 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
     if (plan.isEmpty()) {
       return new PolicyResult.InSync();
     }
+    // A temporary value must be taken neither for the desired one nor for the one to roll back to.
+    if (plan.get().changesMigrationSpeed() && hasTemporarySettings(context)) {
+      return PolicyResult.waitFor(
+          Reason.APPLYING_DYNAMIC_CONFIG,
+          "The new migration settings wait until the pods have ended their temporary ones",
+          SetConfigSteps.SOON);
+    }
     DynamicConfigApplier applier = new DynamicConfigApplier(context, plan.get());
     return rollout
         .map(
@@ -42,5 +52,21 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   private static boolean isSuperseded(
       Optional<DynamicConfigPlan> plan, DynamicConfigRollout rollout) {
     return plan.filter(desired -> desired.changeHash().equals(rollout.configHash())).isEmpty();
+  }
+
+  /** Without an absent pod, the values of a hold come from an earlier spec, and do not end. */
+  private static boolean hasTemporarySettings(ReconcileContext context) {
+    int members = context.safety().members().size();
+    return context.observed().pods().stream()
+        .filter(ObservedPod::hasMigrationAgent)
+        .flatMap(pod -> context.observed().node(pod.name()).known().stream())
+        .anyMatch(
+            node ->
+                node.migrationRequest()
+                    .filter(
+                        request ->
+                            request != MigrationRequest.HOLD
+                                || !node.membership().size().is(members))
+                    .isPresent());
   }
 }

@@ -58,7 +58,7 @@ public final class RefillPolicy implements ReconcilePolicy {
     boolean keeps =
         container.isAuthorized()
             ? own.isPresent() || !context.spec().requestsRefill()
-            : waitsForCommand(context, pod);
+            : mayWaitForCommand(context, pod);
     return Optional.of(ObservedRefill.KEEP).filter(_ -> keeps);
   }
 
@@ -66,8 +66,10 @@ public final class RefillPolicy implements ReconcilePolicy {
     return state.disruption().refill().filter(refill -> refill.isFor(pod.uid()));
   }
 
-  private static boolean waitsForCommand(ReconcileContext context, ObservedPod pod) {
-    return context.observed().configMapEntry(pod.rack(), StartupFiles.REFILL_DUE).isPresent();
+  /** The pod's copy of the ConfigMap keeps a removed key until the kubelet's next sync. */
+  private static boolean mayWaitForCommand(ReconcileContext context, ObservedPod pod) {
+    return context.observed().storedState().disruption().lastStable().isPresent()
+        || context.observed().configMapEntry(pod.rack(), StartupFiles.REFILL_DUE).isPresent();
   }
 
   /**

@@ -41,6 +41,7 @@ final class ProblemFinder {
     List<Problem> all = new ArrayList<>(pods);
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
     planned.problem().ifPresent(all::add);
+    DataProblems.heldMigrations(input, next).ifPresent(all::add);
     all.addAll(DataProblems.of(input, pods, planned));
     all.addAll(health.serviceProblems());
     all.addAll(FeatureProblems.of(input));

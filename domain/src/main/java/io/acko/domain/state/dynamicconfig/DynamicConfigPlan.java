@@ -2,6 +2,7 @@ package io.acko.domain.state.dynamicconfig;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ParameterChange;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.json.ImmutableSortedMap;
@@ -92,6 +93,13 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         : Optional.of(new DynamicConfigPlan(JsonDigest.of(request.toString()), targets));
   }
 
+  /** Returns whether it sets a parameter that a {@link MigrationRequest} changes too. */
+  public boolean changesMigrationSpeed() {
+    return targets.values().stream()
+        .flatMap(target -> target.settings().stream())
+        .anyMatch(setting -> MigrationRequest.PARAMETERS.contains(setting.name()));
+  }
+
   /** Returns the outdated pods that get their whole change without a restart. */
   public static List<String> podsWithoutRestart(ObservedCluster observed) {
     if (!observed.spec().enableDynamicConfigUpdate()) {
@@ -179,7 +187,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   private static boolean isMigrating(ObservedCluster observed) {
     return observed.servers().stream()
         .flatMap(server -> observed.node(server.pod()).known().stream())
-        .anyMatch(node -> node.migrations().partitionsRemaining().map(left -> left > 0).is(true));
+        .anyMatch(node -> node.migrations().arePending());
   }
 
   /** A restart waits for migrations, so it cannot apply the change that lets them finish. */

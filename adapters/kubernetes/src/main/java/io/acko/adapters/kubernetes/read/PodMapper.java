@@ -56,6 +56,7 @@ public final class PodMapper {
         readiness(pod),
         volumes(pod),
         refill(pod),
+        annotation(meta, ObjectNames.MIGRATION_HOLD).map(ObservedPod::parseHold),
         time(meta.getCreationTimestamp()));
   }
 

@@ -90,6 +90,7 @@ class PodMapperTest {
                 new ObservedPod.Readiness(true, Optional.empty(), false, true, false, false),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
   }
 

@@ -86,6 +86,7 @@ final class StoredPodMapper {
                         Optional.of(pod.createdAt()))),
         RefillContainer.of(pod)
             .map(container -> new ObservedRefill(container.command(), state.refillReport())),
+        pod.annotation(ObjectNames.MIGRATION_HOLD).map(ObservedPod::parseHold),
         Optional.of(pod.createdAt()));
   }
 

@@ -31,7 +31,8 @@ public final class PermanentFailureOracle implements Oracle {
           ObjectNames.ADVERTISED_ADDRESSES,
           ObjectNames.VOLUME_STATE,
           ObjectNames.VOLUME_INIT_COMMAND,
-          ObjectNames.REFILL_COMMAND);
+          ObjectNames.REFILL_COMMAND,
+          ObjectNames.MIGRATION_HOLD);
 
   private final OperatorClock clock;
   private final OracleViolations violations;

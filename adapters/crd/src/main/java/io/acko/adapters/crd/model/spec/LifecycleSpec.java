@@ -35,6 +35,19 @@ record LifecycleSpec(
                 + "Defaults to false.")
         @Nullable Boolean hibernated,
     @JsonPropertyDescription(
+            "If the other pods have no room to copy the records of a pod that is restarted or evicted, "
+                + "they hold migrations until it is back, for at most this long, such as 30m. Some records have "
+                + "one running copy meanwhile. With 0s, such a restart or eviction waits for room instead. "
+                + "Defaults to 5 minutes plus an allowance for the cold start.")
+        @Nullable String maxMigrationHold,
+    @JsonPropertyDescription(
+            "The speed of migrations during restarts, drains and scaling. Auto raises it where that "
+                + "cannot overload a disk, Fast raises it further and for all storage, and Unchanged never does. "
+                + "It is never raised if aerospikeConfig sets migrate-threads, migrate-max-num-incoming or "
+                + "migrate-sleep. Defaults to Auto.")
+        @SchemaFrom(type = SchemaEnums.MigrationSpeed.class)
+        @Nullable String migrationSpeed,
+    @JsonPropertyDescription(
             "What happens to the stored records of a pod that the operator restarts. With Keep, "
                 + "the server reads them again, which can bring deleted records back. With Refill, "
                 + "the pod returns empty and is filled from the other replicas; this requires a "

@@ -32,6 +32,15 @@ public final class SchemaEnums {
     POD_RESTART
   }
 
+  enum MigrationSpeed {
+    @JsonProperty("Auto")
+    AUTO,
+    @JsonProperty("Fast")
+    FAST,
+    @JsonProperty("Unchanged")
+    UNCHANGED
+  }
+
   enum OnPlannedRestart {
     @JsonProperty("Keep")
     KEEP,

@@ -260,6 +260,7 @@ values:
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
   cluster.spec.lifecycle.onPlannedRestart: {to: [Refill], scene: storage}
   cluster.spec.lifecycle.preflight: {to: [false]}
+  cluster.spec.lifecycle.maxMigrationHold: {to: [30m, 0s]}
   cluster.spec.lifecycle.replaceLostPodsAfter: {to: [1m]}
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}

@@ -1,0 +1,125 @@
+package io.acko.domain.policy.runtime;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ServiceStatistic;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.Refill;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Speeds up the migrations that a planned change waits for (ADR 0096). Each pod restores its
+ * settings when they end, or when its write queue grows.
+ */
+public final class MigrationSpeedPolicy implements ReconcilePolicy {
+  /** With fewer records on each node, a migration ends within seconds anyway. */
+  private static final long MIN_RECORDS = 10_000;
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    List<AerospikeNodeInfo> nodes = context.safety().nodes();
+    if (nodes.stream().noneMatch(node -> node.migrations().arePending())
+        || namespaces(nodes)
+            .noneMatch(one -> one.objects().map(count -> count >= MIN_RECORDS).is(true))) {
+      return new PolicyResult.InSync();
+    }
+    Optional<MigrationRequest> speed = allowedSpeed(context);
+    if (speed.isEmpty()) {
+      return PolicyResult.of(
+          context.request(
+              MigrationRequest.RESTORE,
+              (_, node) ->
+                  node.migrationRequest().filter(MigrationRequest::raisesSpeed).isPresent()));
+    }
+    if (!isAwaited(context) || !nodes.stream().allMatch(MigrationSpeedPolicy::keepsUp)) {
+      return new PolicyResult.InSync();
+    }
+    return PolicyResult.of(
+        context.request(
+            speed.get(), (_, node) -> node.migrations().arePending() && hasDefaultSpeed(node)));
+  }
+
+  private static Optional<MigrationRequest> allowedSpeed(ReconcileContext context) {
+    if (ServerConfig.ofRacks(context.spec()).anyMatch(ServerConfig::setsMigrationSpeed)
+        || context
+            .dynamicConfigPlan()
+            .filter(DynamicConfigPlan::changesMigrationSpeed)
+            .isPresent()) {
+      return Optional.empty();
+    }
+    return switch (context.spec().lifecycle().migrations().speed()) {
+      case AUTO -> Optional.of(MigrationRequest.FASTER);
+      case FAST -> Optional.of(MigrationRequest.FASTEST);
+      case UNCHANGED -> Optional.empty();
+    };
+  }
+
+  /** What the others copy while a pod is away is dropped again, so only a refill waits for it. */
+  private static boolean isAwaited(ReconcileContext context) {
+    DisruptionState state = context.operatorState().disruption();
+    List<String> members = context.safety().members();
+    int awaitingRefill =
+        state
+                .refill()
+                .filter(Refill::isUndecided)
+                .filter(refill -> refill.plan().awaitsMigrations())
+                .isPresent()
+            ? 1
+            : 0;
+    return isPlanned(context, state)
+        && context.safety().nodes().stream()
+            .allMatch(node -> node.membership().size().is(members.size() - awaitingRefill));
+  }
+
+  /** After a failure the servers may be overloaded already. */
+  private static boolean isPlanned(ReconcileContext context, DisruptionState state) {
+    if (!state.lostNodes().isEmpty()) {
+      return state.lostNodes().keySet().stream().allMatch(state::hasLeftAsPlanned);
+    }
+    if (state.lastStable().isEmpty()) {
+      return false;
+    }
+    StableClusterSnapshot stable = state.lastStable().get();
+    return !stable.pods().keySet().equals(Set.copyOf(context.safety().members()))
+        || !stable.storage().replicas().equals(ReplicationFactors.of(context.spec()).byNamespace());
+  }
+
+  private static boolean keepsUp(AerospikeNodeInfo node) {
+    return node.service().statistics().values().stream()
+        .allMatch(statistics -> statistics.getOrDefault(ServiceStatistic.WRITE_QUEUE, 0L) == 0);
+  }
+
+  /** A speed that was set by hand is the user's choice too. */
+  private static boolean hasDefaultSpeed(AerospikeNodeInfo node) {
+    RunningConfig config = node.service().config();
+    return config.has(RunningConfig.SERVICE, MigrationRequest.THREADS, "1")
+        && config.has(RunningConfig.SERVICE, MigrationRequest.INCOMING, "4")
+        && node.namespaces()
+            .map(
+                all ->
+                    all.keySet().stream()
+                        .allMatch(
+                            name ->
+                                config.has(
+                                    RunningConfig.namespace(name), MigrationRequest.SLEEP, "1")))
+            .is(true);
+  }
+
+  private static Stream<ObservedNamespace> namespaces(List<AerospikeNodeInfo> nodes) {
+    return nodes.stream()
+        .flatMap(node -> node.namespaces().known().stream())
+        .flatMap(all -> all.values().stream());
+  }
+}
