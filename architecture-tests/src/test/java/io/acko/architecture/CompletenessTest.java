@@ -49,6 +49,7 @@ class CompletenessTest {
   }
 
   @Test
+  @Tag("full")
   void productionIsUnionOfAllModules() {
     int sum = Arrays.stream(BuildModule.values()).mapToInt(m -> Bytecode.of(m).size()).sum();
     assertThat(Bytecode.production()).hasSize(sum);
@@ -57,6 +58,7 @@ class CompletenessTest {
   /** Stale or missing class files would invalidate every rule. */
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void classFilesMatchSources(BuildModule module) {
     Set<String> compiled = topLevel(Bytecode.of(module));
     Set<String> written =
@@ -67,6 +69,7 @@ class CompletenessTest {
   }
 
   @Test
+  @Tag("full")
   void everyModuleHasClasses() {
     Set<BuildModule> empty =
         Arrays.stream(BuildModule.values())

@@ -19,6 +19,7 @@ import javax.lang.model.type.IntersectionType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.TypeVariable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -119,6 +120,7 @@ class SealedSwitchTest {
   }
 
   @Test
+  @Tag("full")
   void noSwitchOverASealedTypeHasADefault() {
     SourceRule rule = SealedSwitchTest::noDefaultOverSealed;
     rule.holdsIn(Sources.attributed());

@@ -17,6 +17,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,12 +54,14 @@ class PluginTest {
   }
 
   @Test
+  @Tag("full")
   void propagatesExitCode() throws IOException, InterruptedException {
     run(2, "explain", "no-such-field");
     run(2, "validate", "-f", "no-such-file");
   }
 
   @Test
+  @Tag("full")
   void completesWhenCalledByKubectl() throws IOException, InterruptedException {
     Path completion = root.resolve("kubectl_complete-acko");
     Files.createSymbolicLink(completion, Path.of("bootstrap/bin/acko"));

@@ -61,6 +61,7 @@ class ScenarioFileCommandTest {
   }
 
   @Test
+  @Tag("full")
   void reportsUnknownRecordCountWhenNoNodeIsLeft() throws IOException {
     CliRunner.Result result =
         simulate(
@@ -80,6 +81,7 @@ class ScenarioFileCommandTest {
   }
 
   @Test
+  @Tag("full")
   void hibernatesAndResumes() {
     CliRunner.Result result =
         simulate(
@@ -96,6 +98,7 @@ class ScenarioFileCommandTest {
   }
 
   @Test
+  @Tag("full")
   void reportsProgressForMultipleSeeds() {
     CliRunner.Result result =
         new CliRunner()
@@ -108,6 +111,7 @@ class ScenarioFileCommandTest {
   }
 
   @Test
+  @Tag("full")
   void simulatesInvalidChangeWithWebhookDisabled() {
     String file =
         CLUSTER + "events: [{at: 10s, change: {spec: {aerospikeConfig: {xdr: {dcs: []}}}}}]\n";

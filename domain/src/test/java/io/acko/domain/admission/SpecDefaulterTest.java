@@ -120,6 +120,7 @@ class SpecDefaulterTest {
   }
 
   @Test
+  @Tag("full")
   void defaultingIsIdempotent() {
     RandomDocuments documents = new RandomDocuments(new Random(SEED));
     List<RuleExample> examples = RuleExamples.all();

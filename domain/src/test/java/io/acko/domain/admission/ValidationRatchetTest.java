@@ -77,6 +77,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("rejected")
+  @Tag("full")
   void allowsUnrelatedUpdateOfInvalidResource(RuleExample example) {
     JsonObject stored = example.request().after();
     JsonObject changed = stored.with("spec", stored.map("spec").with("paused", JsonValue.of(true)));
@@ -105,6 +106,7 @@ class ValidationRatchetTest {
 
   @ParameterizedTest
   @MethodSource("rejected")
+  @Tag("full")
   void deniesUpdateThatIntroducesAnError(RuleExample example) {
     JsonObject fine =
         example.request().kind() == ValidatedResourceKind.CLUSTER

@@ -166,6 +166,7 @@ class DisruptionGuardPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
+  @Tag("full")
   void furtherDegradationNeverUnblocks(Case one) {
     Random chance = new Random(20_260_601);
     List<Degradation> all = relevant(one);
@@ -185,6 +186,7 @@ class DisruptionGuardPropertiesTest {
    * pod, stop-writes and mutating admission tests.
    */
   @Test
+  @Tag("full")
   void everyCheckFailsInSomeCase() {
     Set<SafetyCheck> silent = EnumSet.allOf(SafetyCheck.class);
     cases()

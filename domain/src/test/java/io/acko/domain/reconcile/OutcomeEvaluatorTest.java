@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reconciles that conflict, work on a stale cache or leave writes for later. */
@@ -77,6 +78,7 @@ class OutcomeEvaluatorTest {
   }
 
   @Test
+  @Tag("full")
   void pollsLongMigrationRarelyAndNoticesItsEndQuickly() {
     Duration total = Duration.ofMinutes(20);
     Instant end = cluster.now().plus(total);

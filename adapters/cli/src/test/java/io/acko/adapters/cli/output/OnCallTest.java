@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +107,7 @@ class OnCallTest {
   }
 
   @Test
+  @Tag("full")
   void canaryWaits() {
     cluster
         .start(2)
@@ -121,6 +123,7 @@ class OnCallTest {
   }
 
   @Test
+  @Tag("full")
   void unschedulablePod() {
     cluster.start(2);
     cluster.env.kubernetes().setNodes(List.of());
@@ -132,6 +135,7 @@ class OnCallTest {
   }
 
   @Test
+  @Tag("full")
   void deadMachineLeavesOneCopyUntilMigrationsEnd() {
     cluster.env.user().spec().pvcs(true);
     cluster.start(3);
@@ -158,6 +162,7 @@ class OnCallTest {
   }
 
   @Test
+  @Tag("full")
   void readyPodThatLeftAndDoesNotRespondMayHaveWrites() {
     cluster.start(3);
     cluster.env.aerospike().kill(cluster.pod());
@@ -189,6 +194,7 @@ class OnCallTest {
   }
 
   @Test
+  @Tag("full")
   void networkCut() {
     cluster.start(3);
     cluster
@@ -218,6 +224,7 @@ class OnCallTest {
     "STORE_UNAVAILABLE, check the endpoint",
     "STORE_CREDENTIALS_MISSING, set credentialsSecretName"
   })
+  @Tag("full")
   void backupFails(FailureReason reason, String action) {
     SimulationEnvironment env = cluster.start(2).env;
     SimulatedBackupStore store = new SimulatedBackupStore();
@@ -246,6 +253,7 @@ class OnCallTest {
   }
 
   @Test
+  @Tag("full")
   void listsTheWorstClusterFirst() {
     JsonObject healthy = cluster.start(2).resource("a-healthy");
     JsonObject rejected = cluster.apply(spec -> spec.enterprise(true)).resource("b-rejected");

@@ -128,6 +128,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void rejectedJobIsExplainedInTheStatus() {
     BackupFixture fixture = withRecords();
     fixture
@@ -142,6 +143,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void specChangeRestartsTheAttemptWithoutAFailure() {
     BackupFixture fixture = withRecords();
     ObjectKey backup = fixture.backup("one");
@@ -187,6 +189,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void restoreFailsIfTheClusterLacksANamespace() {
     BackupFixture fixture = withBackup();
     fixture.store.directories().get(OLD).records().put("other", new TreeMap<>());
@@ -205,6 +208,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void emptyStoreIsAnErrorUnlessTheSpecAllowsIt() {
     BackupFixture fixture = withRecords();
     ObjectKey restore = fixture.restoreNewest("one");
@@ -243,6 +247,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void partlyRestoredClusterIsNotBackedUp() {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
@@ -261,6 +266,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void secondOfTwoRestoresFindsTheNamespaceFilled() {
     BackupFixture fixture = withBackup();
     ObjectKey first = fixture.restoreNewest("a");
@@ -413,6 +419,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void keepRestoresOnlyTheMissingRecords() {
     BackupFixture fixture = withBackup();
     fixture.write("key-1", "newer");
@@ -427,6 +434,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void recordThatAClientWritesDuringARestoreFailsIt() {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
@@ -438,6 +446,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void restoreDoesNotContinueInARecreatedCluster() {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
@@ -497,6 +506,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void emptyBackupsDisplaceNoOtherBackup() {
     BackupFixture fixture = withBackup();
     fixture.addBackup(OLD, "owner.default.hourly");

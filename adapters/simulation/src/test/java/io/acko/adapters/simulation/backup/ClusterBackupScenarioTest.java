@@ -65,6 +65,7 @@ class ClusterBackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void endedBootstrapIsIdleAndSurvivesTheLossOfItsRecords() {
     recreateWithBootstrap();
     awaitRestored();

@@ -102,6 +102,7 @@ class AccessControlTest {
   }
 
   @Test
+  @Tag("full")
   void operatorRestartDoesNotRepeatTheEvent() {
     create();
     awaitCompleted();

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ConfigMap changes between a pod's creation and its init container (ADR 0046). */
@@ -51,6 +52,7 @@ class ConfigMapRaceTest {
   }
 
   @Test
+  @Tag("full")
   void restartsPodWithRevertedNamespace() {
     user.spec().namespaces(List.of("test", "more"));
     assertStartsWithDifferentConfig();
@@ -60,6 +62,7 @@ class ConfigMapRaceTest {
   }
 
   @Test
+  @Tag("full")
   void restartsPodWithCorruptedConfig() {
     user.spec().paused(true);
     user.applySpec();

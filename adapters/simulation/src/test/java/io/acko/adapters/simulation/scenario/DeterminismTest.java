@@ -26,6 +26,7 @@ class DeterminismTest {
 
   /** Like the wall clock, the counter gives each run another time, but never the same by chance. */
   @Test
+  @Tag("full")
   void detectsWallClockUse() {
     AtomicLong wallClockMillis = new AtomicLong();
     Scenario leaky =

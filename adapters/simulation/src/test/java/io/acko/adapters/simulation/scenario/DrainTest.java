@@ -83,6 +83,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("full")
   void drainBlocksAndReleasesPdbThenStaysIdle() {
     assertThat(evicted("demo-0-4")).isTrue();
     long before = budgetVersion();
@@ -100,6 +101,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("full")
   void onlyPdbBlocksRandomEvictions() {
     ClientLoad many = new ClientLoad(env, "test", 1_000, TIMEOUT, "many");
     many.fill();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ class DynamicChangeTest {
   }
 
   @Test
+  @Tag("full")
   void recreatedPodStartsWithTheChangedValues() {
     spec.logLevels(List.of("any warning", "hb debug")).replicationFactor(3);
     complete();
@@ -74,6 +76,7 @@ class DynamicChangeTest {
 
   @ParameterizedTest(name = "revert: {0}")
   @ValueSource(booleans = {true, false})
+  @Tag("full")
   void secondChangeDuringMigrationsRestartsNoPod(boolean revert) {
     spec.replicationFactor(3).logLevels(List.of("any warning"));
     env.user().applySpec();

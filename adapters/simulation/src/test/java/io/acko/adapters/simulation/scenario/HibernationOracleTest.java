@@ -12,6 +12,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.HibernationState;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hibernation entry in the status alone must not exempt the operator from the oracles. */
@@ -41,6 +42,7 @@ class HibernationOracleTest {
   }
 
   @Test
+  @Tag("full")
   void detectsScaleToZeroAfterResume() {
     cluster.start();
     cluster.hibernate();

@@ -56,6 +56,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void historyOracleDetectsRewrittenKeysThatLoseByGeneration() {
     spec.pvcs(true).conflictsByGeneration();
     create();
@@ -68,6 +69,7 @@ class HistoryScenarioTest {
 
   @ParameterizedTest(name = "recreated: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("full")
   void rackDoesNotReturnOnItsOldPvcs(boolean recreated) {
     spec.pvcs(true).retainPvcs(true).racks(3);
     create();
@@ -302,6 +304,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void refillOfTwoNodesKeepsTheStorageAndSaysSo() {
     spec.size(2).pvcs(true).refill(true);
     create();
@@ -343,6 +346,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void sharedMachineIsAProblemOnceThereAreOthersUntilItsRemedyIsApplied() {
     List<String> all = env.kubernetes().nodes();
     env.kubernetes().setNodes(all.subList(0, 1));

@@ -66,6 +66,7 @@ class LostNodeTest {
   }
 
   @Test
+  @Tag("full")
   void nodeThatReturnsBetweenPvcAndPodDeletionLosesNoRecord() {
     Run run = new Run(true, true);
     CallFaults faults = new CallFaults();

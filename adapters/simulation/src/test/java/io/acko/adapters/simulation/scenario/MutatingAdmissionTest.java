@@ -103,6 +103,7 @@ class MutatingAdmissionTest {
   }
 
   @Test
+  @Tag("full")
   void revertsAManualImageChangeAndReplacesThePodThatGotIt() {
     MutatingAdmission.MIRROR.installForStatefulSets(store);
     assertCompletesWithNewPods(2);
@@ -163,6 +164,7 @@ class MutatingAdmissionTest {
   }
 
   @Test
+  @Tag("full")
   void newClusterStartsAlthoughItsPodsStayOutdated() {
     var _ = removeHashFromNewPods();
 

@@ -123,6 +123,7 @@ class NamespaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void scaleDownFromTwoToOneKeepsAllRecords() {
     begin("test");
     env.user().spec().size(2);

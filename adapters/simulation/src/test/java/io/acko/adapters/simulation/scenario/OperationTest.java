@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -107,6 +108,7 @@ class OperationTest {
   }
 
   @Test
+  @Tag("full")
   void cancelledOperationStopsAndAllowsNext() {
     Run run = new Run();
     run.ask(OperationKind.POD_RESTART, "one");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A change reaches the database pods only after its preflight (ADR 0063). */
@@ -86,6 +87,7 @@ class PreflightTest {
   }
 
   @Test
+  @Tag("full")
   void continuesAfterTheOperatorCrashesDuringThePreflight() {
     user.spec().image(NEW_IMAGE);
     user.applySpec();
@@ -100,6 +102,7 @@ class PreflightTest {
   }
 
   @Test
+  @Tag("full")
   void proceedsWithOneEventIfAQuotaHasNoRoom() {
     env.kubernetes()
         .store()
@@ -117,6 +120,7 @@ class PreflightTest {
   }
 
   @Test
+  @Tag("full")
   void proceedsWithOneEventIfThePodCannotBeScheduled() {
     List<String> nodes = List.copyOf(env.kubernetes().schedulableNodes());
     nodes.forEach(node -> env.kubernetes().cordon(node, true));

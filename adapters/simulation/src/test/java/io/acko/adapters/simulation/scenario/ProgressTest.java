@@ -140,6 +140,7 @@ class ProgressTest {
   }
 
   @Test
+  @Tag("full")
   void stalledMigrationLosesItsEstimateAndCostsNoWrites() {
     start(spec -> spec.image(IMAGE));
     await(

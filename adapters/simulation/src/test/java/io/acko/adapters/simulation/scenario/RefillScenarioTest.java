@@ -252,6 +252,7 @@ class RefillScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void podNoticesTheCrashOfAnotherNodeWithoutTheOperator() {
     Run run =
         new Run()

@@ -16,6 +16,7 @@ import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Errors that pass validation and reach a database pod, because no preflight runs. */
@@ -76,6 +77,7 @@ class RuntimeErrorTest {
   }
 
   @Test
+  @Tag("full")
   void correctedSidecarUnblocksOrderedScaleUp() {
     createOrderedClusterThenAddSidecar(5);
     assertThat(pods()).hasSize(4);
@@ -85,6 +87,7 @@ class RuntimeErrorTest {
   }
 
   @Test
+  @Tag("full")
   void orderedClusterRestartsItsFirstUnreadyPodFirst() {
     createOrderedClusterThenAddSidecar(3);
     env.user().delete("Pod", "demo-0-0");

@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters with a client port other than 3000 (F120). */
@@ -19,6 +20,7 @@ class ServicePortTest {
   private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
 
   @Test
+  @Tag("full")
   void upgradesClusterWithCustomPort() {
     begin(4000);
     env.user().spec().image("aerospike:ce-8.1.2.0");

@@ -23,6 +23,7 @@ class DemoScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void isDeterministic() {
     assertThat(new DemoScenario(7).run()).isEqualTo(RUN);
   }
