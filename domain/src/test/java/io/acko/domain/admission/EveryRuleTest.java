@@ -53,6 +53,7 @@ class EveryRuleTest {
 
   @ParameterizedTest
   @MethodSource("examples")
+  @Tag("full")
   void findingsMatchDeclaredPathMessageAndSeverity(RuleExample example) {
     ValidationRule rule = rule(example.rule());
     findings(example).stream()

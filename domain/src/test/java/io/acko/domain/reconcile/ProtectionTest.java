@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -92,6 +93,7 @@ class ProtectionTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void pdbFollowsMigrationsAfterStatusLoss(Edit edit) {
     TestCluster cluster = migrate(edit.applyTo(settle(TestCluster.stable(3))), 7);
 
@@ -122,6 +124,7 @@ class ProtectionTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void unfinishedRolloutKeepsItsSpecAndReleasesThePdb(Edit edit) {
     TestCluster cluster = settle(TestCluster.stable(3));
     ClusterSpec next = with(TestCluster.changed(cluster.spec()), "{maxUnavailable: 10%}");
@@ -140,6 +143,7 @@ class ProtectionTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void startingPodGetsItsMissingObjects(Edit edit) {
     TestCluster cluster =
         settle(edit.applyTo(settle(TestCluster.stable(with(TestCluster.spec(3), EXTERNAL)))));

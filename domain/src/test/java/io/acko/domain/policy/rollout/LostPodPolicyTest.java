@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,6 +59,7 @@ class LostPodPolicyTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NOT_READY", "UNREACHABLE", "DELETED"})
+  @Tag("full")
   void withoutTheOptionOnlyNamesTheNode(State state) {
     TestCluster cluster = node(lost(TestCluster.spec(3)), state, false);
 
@@ -174,6 +176,7 @@ class LostPodPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"aerospike", "sidecars", "initContainers"})
+  @Tag("full")
   void hostPathNeedsTheOutOfServiceTaint(String mountedBy) {
     JsonObject mount = JsonObject.of("path", "/data").with("containerName", JsonValue.of("backup"));
     JsonObject volume =

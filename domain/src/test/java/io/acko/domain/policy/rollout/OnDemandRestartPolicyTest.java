@@ -53,6 +53,7 @@ class OnDemandRestartPolicyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("full")
   void restartsPodWithUnreadySidecarBeforeReadyPods(boolean othersAreOutdated) {
     TestCluster cluster = TestCluster.stable(3);
     if (othersAreOutdated) {
@@ -142,6 +143,7 @@ class OnDemandRestartPolicyTest {
   @Test
   @Tag("B012")
   @Tag("F111")
+  @Tag("full")
   void waitsForReadinessAndMigrationsBetweenPods() {
     TestCluster cluster = asked(3);
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");
@@ -189,6 +191,7 @@ class OnDemandRestartPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void scaleDownRunsFirstAndRemovesPodFromOperation() {
     TestCluster cluster = TestCluster.stable(4);
     cluster.withSpec(restart(TestCluster.spec(3), "one"));
@@ -202,6 +205,7 @@ class OnDemandRestartPolicyTest {
   /** In ACKO, a failed operation blocks everything else and cannot be removed. */
   @Test
   @Tag("F110")
+  @Tag("full")
   void failedPodEndsOperationAndIsNamed() {
     TestCluster cluster = asked(3);
     assertThat(takenWithin(cluster, LONG)).containsExactly("demo-0-2");

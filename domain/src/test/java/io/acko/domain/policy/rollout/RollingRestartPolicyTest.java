@@ -232,6 +232,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void revertingCanaryNeedsNoApproval() {
     TestCluster cluster = withCanary();
     assertThat(takenWithin(cluster, Duration.ofHours(1))).isEmpty();
@@ -300,6 +301,7 @@ class RollingRestartPolicyTest {
   /** The change puts the first pod into its own cluster, where it is still ready. */
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag("full")
   void recoversWhenIsolatingChangeIsReverted(int size) {
     TestCluster cluster = changed(size);
     String last = "demo-0-" + (size - 1);
@@ -555,6 +557,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void timeoutIsReportedAndSkipsNoCheck() {
     TestCluster cluster = changed(3);
     cluster.pod("demo-0-0").unreachable();
@@ -645,6 +648,7 @@ class RollingRestartPolicyTest {
   @ValueSource(strings = {"0", "0%", "33%"})
   @Tag("B064")
   @Tag("F029")
+  @Tag("full")
   void zeroIgnorablePodsIgnoresNone(String share) {
     JsonValue limit =
         share.endsWith("%") ? JsonValue.of(share) : JsonValue.of(Integer.parseInt(share));

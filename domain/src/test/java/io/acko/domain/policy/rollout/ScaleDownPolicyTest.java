@@ -85,6 +85,7 @@ class ScaleDownPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void onlyTheFirstRemovalAfterAScaleUpIsDelayed() {
     TestCluster cluster = resize(scaledUp(3, 5), 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -181,6 +182,7 @@ class ScaleDownPolicyTest {
   @Test
   @Tag("F041")
   @Tag("F042")
+  @Tag("full")
   void removesRackPodsBeforeItsObjects() {
     TestCluster cluster = TestCluster.stable(racks(4, 1, 2)).withSpec(racks(4, 1));
     // Scale-up comes first: rack 1 gets the two pods of rack 2.

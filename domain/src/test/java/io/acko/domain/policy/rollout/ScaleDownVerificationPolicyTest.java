@@ -41,6 +41,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void retriesTipClearBeforeNextRemoval() {
     TestCluster cluster = scalingDown(5, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -93,6 +94,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void toleratesClientDeletions() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -109,6 +111,7 @@ class ScaleDownVerificationPolicyTest {
     "namespace/test/truncate_lut, 536000000000",
     "sets/test, ns=test:set=a:truncate_lut=536000000000;"
   })
+  @Tag("full")
   void recordsThatTheServersRemovedAreNotMissing(String statistic, String value) {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -146,6 +149,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void skipsNamespaceWithOverride() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -156,6 +160,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void stopsTrackingRevertedScaleDown() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -168,6 +173,7 @@ class ScaleDownVerificationPolicyTest {
 
   /** The restart waits for the scale-down, not the reverse. */
   @Test
+  @Tag("full")
   void changeDuringScaleDownDoesNotDeadlock() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
@@ -179,6 +185,7 @@ class ScaleDownVerificationPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void repairsPodThenVerifiesRecordCounts() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");

@@ -108,6 +108,7 @@ class PdbPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void usesMinAvailableIfAnEvictionCanEmptyARack() {
     TestCluster cluster = TestCluster.stable(withRacks(3, "[{id: 1}, {id: 2}]"));
     budgets(cluster, Duration.ofMinutes(1));
@@ -149,6 +150,7 @@ class PdbPolicyTest {
   /** ACKO's PDB only counts ready pods, so a second drain removes the last replica. */
   @Test
   @Tag("B001")
+  @Tag("full")
   void secondDrainWaitsForMigrations() {
     TestCluster cluster = TestCluster.stable(5);
     cluster.pod("demo-0-4").terminating();
@@ -172,6 +174,7 @@ class PdbPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void blocksEvictionsOnceForWholeRollout() {
     TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(3)));
     List<String> reported = new ArrayList<>();

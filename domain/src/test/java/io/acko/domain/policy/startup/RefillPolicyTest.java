@@ -22,6 +22,7 @@ import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator's part of a refill, from the recorded restart to the command for the new pod. */
@@ -96,6 +97,7 @@ class RefillPolicyTest {
   }
 
   @Test
+  @Tag("full")
   void secondChangeWaitsForALongRefillAndRefillsAgain() {
     restart();
     cluster.addPod(POD, 0, "C0C");

@@ -12,6 +12,7 @@ import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RolloutEventsTest {
@@ -58,6 +59,7 @@ class RolloutEventsTest {
   }
 
   @Test
+  @Tag("full")
   void rollingRestartCompletesWithoutIgnoredPod() {
     JsonValue racks = TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1));
     cluster =

@@ -174,6 +174,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void restoreNeedsOverwriteForANamespaceWithRecords() {
     BackupFixture fixture = withBackup();
     fixture.write("key-1", "newer");

@@ -79,6 +79,7 @@ class ClusterBackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void recordsOfAnEarlyClientNeedOverwrite() {
     failOnRecordOfEarlyClient();
 

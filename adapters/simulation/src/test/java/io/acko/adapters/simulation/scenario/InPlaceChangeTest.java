@@ -92,6 +92,7 @@ class InPlaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void unfinishedExpansionCanBeReverted() {
     expandSlowly();
 

@@ -82,6 +82,7 @@ class InvalidEditTest {
       })
   @Tag("B088")
   @Tag("F003")
+  @Tag("full")
   void invalidSpecOpensBreakerWithoutDisruption(InvalidEdit edit) {
     begin();
     ChangeEffectRecorder since = new ChangeEffectRecorder(env);

@@ -85,6 +85,7 @@ class LocalFailureTest {
   }
 
   @Test
+  @Tag("full")
   void aFailingConfigMapHoldsUpTheStatefulSetAndTheRestart() {
     List<Uid> old = podUids();
     fail(ObjectKind.CONFIG_MAP.kind(), "demo-0-config", ApiFault.serverError());

@@ -130,6 +130,7 @@ class StorageOraclesTest {
   }
 
   @Test
+  @Tag("full")
   void detectsWipeAfterHibernationAndOfLastCopy() {
     HibernationFixture cluster = hibernated();
     pvcs(cluster).stream()

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class WaitExplanationTest {
         "admission webhook \"policy.example.com\" denied the request",
         "serviceaccount \"db\" not found"
       })
+  @Tag("full")
   void rejectedPodIsReportedUntilItIsCreated(String error) {
     rejection = Optional.of(error);
     env.user().applySpec();

@@ -16,6 +16,7 @@ class WriteBudgetTest {
   private static final int MAX_WRITES = 14;
 
   @Test
+  @Tag("full")
   void createsClusterWithinWriteBudgetThenStaysIdle() {
     assertWithinBudget(10);
   }

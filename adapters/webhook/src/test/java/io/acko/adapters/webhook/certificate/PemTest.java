@@ -18,6 +18,7 @@ import org.bouncycastle.openssl.jcajce.JcaMiscPEMGenerator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +80,7 @@ class PemTest {
   }
 
   @Test
+  @Tag("full")
   void readsPkcs1AndSec1Keys() throws Exception {
     CertifiedKey rsa = selfSigned("RSA");
     assertThat(pkcs1(rsa)).startsWith("-----BEGIN RSA PRIVATE KEY-----");
