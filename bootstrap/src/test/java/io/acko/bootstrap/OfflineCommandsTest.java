@@ -163,11 +163,11 @@ class OfflineCommandsTest {
 
   @Test
   @Tag("full")
-  void planNamesEachWaitOnceAndOnePodInTheSingular() throws IOException {
+  void planOmitsTheWaitOfEveryEditAndNamesOnePodInTheSingular() throws IOException {
     String two = fileSampleWithoutRefill().replace("  size: 3", "  size: 2");
     String one = two.replace("  size: 2", "  size: 1").replace("factor: 2", "factor: 1");
 
-    assertThat(plan(two, one)).containsOnlyOnce("[GenerationNotObserved]");
+    assertThat(plan(two, one)).doesNotContain("GenerationNotObserved");
     assertThat(plan(one, one)).contains("1 pod, 1 ready; 1 of 1 Aerospike node responded");
   }
 
@@ -206,6 +206,9 @@ class OfflineCommandsTest {
 
     assertThat(result.code()).isEqualTo(4);
     assertThat(result.out()).startsWith("{").contains("WouldWait", "Paused");
+    assertThat(new CliRunner().withStdin(paused).run("plan", "--simulate", "-f", "-").out())
+        .contains("WOULD WAIT")
+        .doesNotContain("simulated rollout");
   }
 
   @Test

@@ -186,7 +186,8 @@ record RestorePolicy(
         restore.spec().sets().isEmpty()
             ? Load.of(namespace.records(), namespace.dataBytes())
             : Load.of(0, 0);
-    Optional<Assessment> room = cluster.restoring(name, load).known();
+    Optional<Assessment> room =
+        cluster.restoring(name, load, restore.spec().existingRecords()).known();
     if (records.isEmpty() || room.isEmpty()) {
       return Optional.of(job.waitingForCluster("the usage of namespace " + name + " is unknown"));
     }
@@ -202,8 +203,13 @@ record RestorePolicy(
       return failure(
           FailureReason.NAMESPACE_TOO_SMALL, "Namespace %s is in stop-writes".formatted(name));
     }
+    if (load.records() == 0) {
+      return Optional.empty();
+    }
     boolean isCache = cluster.observed().spec().lifecycle().cacheNamespaces().contains(name);
+    // The manifest does not say which sets the restore writes to, or how much.
     return room.get().breaches().stream()
+        .filter(breach -> breach.set().isEmpty())
         .filter(breach -> breach.namespace().equals(name) && !(isCache && breach.evicts()))
         .findFirst()
         .flatMap(

@@ -13,6 +13,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -97,9 +98,10 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /** Returns the forecast for a restore. No server starts, so the time does not matter. */
-  Reading<Assessment> restoring(String namespace, Load backup) {
+  Reading<Assessment> restoring(
+      String namespace, Load backup, RestoreSpec.ExistingRecords existing) {
     return ClusterCapacity.of(observed, pods, Instant.MAX)
-        .map(cluster -> cluster.restoring(namespace, backup));
+        .map(cluster -> cluster.restoring(namespace, backup, existing));
   }
 
   /** Returns the number of records in a namespace. */

@@ -48,9 +48,12 @@ public record Assessment(
     return reached.stream().filter(usage -> worse.contains(usage) || preventsStart(usage)).toList();
   }
 
-  /** A server that runs above its index budget aborts when it loads the same records (8.1.2). */
+  /**
+   * A server that runs above one of its memory limits aborts when it loads the same records
+   * (8.1.2).
+   */
   private boolean preventsStart(Usage usage) {
-    return usage.limit() == Limit.INDEXES
+    return (usage.limit() == Limit.INDEXES || usage.limit() == Limit.SYSTEM_MEMORY)
         && after
             .node(usage.pod())
             .filter(NodeCapacity::starts)

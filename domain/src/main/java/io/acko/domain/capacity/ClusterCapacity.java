@@ -5,6 +5,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.time.Instant;
 import java.util.List;
@@ -139,10 +140,21 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout) {
     return assess(Assessment.Change.LIMITS, "with the new settings", layout.with(pods, edit));
   }
 
-  /** Assesses a restore, whose records are taken to replace those of the namespace. */
-  public Assessment restoring(String namespace, Load backup) {
+  /**
+   * Assesses a restore. The backup and the namespace are taken to share as many keys as they can,
+   * because their sum would refuse to restore a half-full cluster from its own backup.
+   */
+  public Assessment restoring(String namespace, Load backup, RestoreSpec.ExistingRecords existing) {
     SortedMap<String, Load> restored = new TreeMap<>(loads);
-    restored.put(namespace, backup);
+    Load present = loads.getOrDefault(namespace, Load.of(0, 0));
+    restored.put(
+        namespace,
+        switch (existing) {
+          // Any records are those of an earlier attempt.
+          case FAIL -> backup;
+          case KEEP -> present.plusSurplusOf(backup);
+          case OVERWRITE -> backup.plusSurplusOf(present);
+        });
     return new Assessment(
         Assessment.Change.RESTORE, "with the records of the backup", this, restored, layout);
   }

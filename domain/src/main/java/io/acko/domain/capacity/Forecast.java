@@ -63,6 +63,14 @@ public record Forecast(List<Usage> usages) {
     return List.copyOf(fullest.values());
   }
 
+  /** Returns the pods that may have this peak. Which one gets the most partitions is not known. */
+  public List<String> podsAt(Usage peak) {
+    return usages.stream()
+        .filter(usage -> usage.hasSameLimitAs(peak) && usage.ratio() * SAME >= peak.ratio())
+        .map(Usage::pod)
+        .toList();
+  }
+
   /** Returns the reached limits, except those that were exceeded at least as far before. */
   List<Usage> worseThan(Forecast before) {
     return reached().stream()

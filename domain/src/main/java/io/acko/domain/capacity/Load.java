@@ -61,6 +61,20 @@ public record Load(
         records * factor, dataBytes + bytes, indexBytes * factor, sets, evictable, evictionCutoff);
   }
 
+  /** Adds the records that the other load has more of, which cannot have a key of this one. */
+  Load plusSurplusOf(Load other) {
+    Load surplus = other.times(Math.max(0, other.records - records) / Math.max(1, other.records));
+    SortedMap<String, OfSet> allSets = new TreeMap<>(sets);
+    surplus.sets.forEach((name, set) -> allSets.merge(name, set, OfSet::plus));
+    return new Load(
+        records + surplus.records,
+        dataBytes + surplus.dataBytes,
+        indexBytes + surplus.indexBytes,
+        allSets,
+        evictable || (other.evictable && surplus.records > 0),
+        evictionCutoff);
+  }
+
   Load withoutCutoff() {
     return new Load(records, dataBytes, indexBytes, sets, evictable, Optional.empty());
   }

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** Derives the load and the layout from what the servers report. */
 final class Measurement {
+  /** The part of the records by which the count of the last nsup cycle may be out of date. */
+  private static final double MAX_UNCOUNTED = 0.05;
+
   private final ObservedCluster observed;
   private final List<String> members;
   private final Instant now;
@@ -152,10 +155,20 @@ final class Measurement {
     return Math.max(byMasters, withSilentNodes / max(nodes, ObservedNamespace::replicationFactor));
   }
 
-  /** The count is that of the last nsup cycle, so it proves something only while it matches. */
+  /**
+   * No statistic counts TTLs as they are written. The count of the last nsup cycle is enough while
+   * it matches. A small difference is either inserts and deletes since then or a few records with a
+   * TTL, and the histogram tells these apart.
+   */
   private static boolean mayHaveTtls(ObservedNamespace namespace) {
-    return namespace.hasExpirations()
-        || !namespace.storage().contents().recordsWithoutTtl().equals(namespace.objects());
+    ObservedContents contents = namespace.storage().contents();
+    if (namespace.hasExpirations() || contents.recordsWithoutTtl().known().isEmpty()) {
+      return true;
+    }
+    double records = value(namespace.objects());
+    double uncounted = Math.abs(records - value(contents.recordsWithoutTtl()));
+    boolean clientsSetNoTtls = contents.writtenWithoutTtls() && contents.evictions() == 0;
+    return uncounted > (clientsSetNoTtls ? records * MAX_UNCOUNTED : 0);
   }
 
   private NodeCapacity node(Server server) {

@@ -3,6 +3,7 @@ package io.acko.domain.capacity;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -15,6 +16,7 @@ final class Remedies {
   private static final double RESERVE = 1.03;
 
   private static final int MAX_ENLARGEMENT = 1024;
+  private static final String REVERT = "revert the edit, ";
 
   private final Assessment assessment;
   private final List<Usage> breaches;
@@ -36,6 +38,8 @@ final class Remedies {
     }
     return Stream.of(morePods(), higherLimits(), largerStorage(), refill())
         .flatMap(Optional::stream)
+        // An alternative that follows a revert would read as if it needed the revert too.
+        .sorted(Comparator.comparing(remedy -> remedy.startsWith(REVERT)))
         .toList();
   }
 
@@ -183,9 +187,16 @@ final class Remedies {
         roundedUp((double) (enough - 1))
             * (files ? NamespaceLimits.BLOCK_BYTES : step)
             / Usage.MEBIBYTE;
-    return Optional.of(
-        settingChange(
-            "set %s to %dM%s".formatted(files ? "filesize" : "data-size", mebibytes, in(breach))));
+    String remedy =
+        files
+            ? "set filesize to %dM%s and expand the volume if it has less than %dMi for %s"
+                .formatted(
+                    mebibytes,
+                    in(breach),
+                    mebibytes,
+                    limits.parts() == 1 ? "the file" : "each file")
+            : "set data-size to %dM%s".formatted(mebibytes, in(breach));
+    return Optional.of(settingChange(remedy));
   }
 
   /** A pod that starts empty loads no deleted records. */
@@ -221,7 +232,7 @@ final class Remedies {
   /** A new factor or limit holds back the whole spec, so it would hold back its remedy too. */
   private String inOwnChange(String remedy) {
     return switch (assessment.change()) {
-      case REPLICAS, LIMITS -> "revert the edit and first " + remedy;
+      case REPLICAS, LIMITS -> REVERT + remedy + ", then repeat the edit";
       case ABSENCE, START, REMOVAL, RESTORE -> remedy;
     };
   }

@@ -43,10 +43,11 @@ public record Usage(
   }
 
   boolean hasSameSubjectAs(Usage other) {
-    return limit == other.limit
-        && pod.equals(other.pod)
-        && namespace.equals(other.namespace)
-        && set.equals(other.set);
+    return pod.equals(other.pod) && hasSameLimitAs(other);
+  }
+
+  boolean hasSameLimitAs(Usage other) {
+    return limit == other.limit && namespace.equals(other.namespace) && set.equals(other.set);
   }
 
   /** Gives the expected figure and the setting, as a clause that follows "namespace NAME would". */

@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.failure.Reading;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,9 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
 
   /** The server counts expiration times in seconds from this instant. */
   static final Instant SERVER_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
+
+  /** The default of {@code nsup-hist-period}. */
+  private static final Duration MAX_HISTOGRAM_AGE = Duration.ofHours(1);
 
   /** Operations that delete a record, also in a background query, count as its last bin. */
   private static final List<String> DELETES =
@@ -80,8 +84,11 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   ObservedNamespace namespace(
-      boolean hasTruncatedSet, List<InfoFields> sets, Reading<BigInteger> held) {
-    ObservedContents contents = contents(hasTruncatedSet, sets);
+      boolean hasTruncatedSet,
+      boolean histogramHasNoTtls,
+      List<InfoFields> sets,
+      Reading<BigInteger> held) {
+    ObservedContents contents = contents(hasTruncatedSet, histogramHasNoTtls, sets);
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
@@ -130,7 +137,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         contents);
   }
 
-  private ObservedContents contents(boolean hasTruncatedSet, List<InfoFields> sets) {
+  private ObservedContents contents(
+      boolean hasTruncatedSet, boolean histogramHasNoTtls, List<InfoFields> sets) {
     SortedMap<String, ObservedContents.SetUsage> usage = new TreeMap<>();
     for (InfoFields set : sets) {
       ToLongFunction<String> figure = key -> set.count(key).known().orElse(0L);
@@ -153,6 +161,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
                                 count("sindex_used_bytes")
                                     .map(secondary -> primary + ofSets + secondary))),
         count("non_expirable_objects"),
+        histogramHasNoTtls && hasRecentHistogram() && hasNoDefaultTtl(sets),
         DELETES.stream().mapToLong(key -> value(key).orElse(0L)).sum(),
         value("evicted_objects").orElse(0L),
         hasTruncatedSet || isPositive("truncate_lut"),
@@ -183,6 +192,16 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
                 values.merge(
                     ServiceStatistic.BATCH_BUFFERS, Long.valueOf(queue.group(1)), Math::min));
     return Collections.unmodifiableMap(values);
+  }
+
+  private boolean hasRecentHistogram() {
+    long seconds = value("nsup-hist-period").orElse(0L);
+    return seconds > 0 && seconds <= MAX_HISTOGRAM_AGE.toSeconds();
+  }
+
+  private boolean hasNoDefaultTtl(List<InfoFields> sets) {
+    String key = CapacitySetting.DEFAULT_TTL.key();
+    return count(key).is(0L) && sets.stream().allMatch(set -> set.count(key).is(0L));
   }
 
   private Optional<Long> value(String key) {

@@ -69,6 +69,7 @@ public record NodeInfoQuery(int size) {
                     Stream.of(
                         InfoCommands.namespace(name),
                         InfoCommands.hasTruncatedSet(name),
+                        InfoCommands.histogramHasNoTtls(name),
                         namespaceConfig(name)))
             .toList());
   }
@@ -148,6 +149,7 @@ public record NodeInfoQuery(int size) {
                 name,
                 parser.namespace(
                     answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
+                    answers.reading(InfoCommands.histogramHasNoTtls(name)).is(true),
                     sets(name, answers),
                     first.reading(InfoCommands.replicas(name)))));
     return Collections.unmodifiableSortedMap(namespaces);

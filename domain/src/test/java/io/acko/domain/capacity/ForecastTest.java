@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.spec.RestoreSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every limit against every kind of change, on three nodes with two replicas. */
@@ -109,17 +111,54 @@ class ForecastTest {
     assertThat(full.withReplicas(Map.of(NAME, 1)).breaches()).isEmpty();
   }
 
-  @Test
-  void serverAboveItsIndexBudgetCannotLoadItsRecordsAgain() {
+  @ParameterizedTest
+  @CsvSource({"INDEXES", "SYSTEM_MEMORY"})
+  void serverAboveAMemoryLimitCannotLoadItsRecordsAgain(Limit limit) {
     Assessment start =
-        cluster(Limit.INDEXES, 0.9)
+        cluster(limit, 0.9)
             .starting(
                 LAST,
                 node ->
                     node.withStorage(NAME, one -> new NodeStorage(one.limits(), GIB, 0, 0))
                         .restarted(List.of()));
 
-    assertThat(start.breaches()).extracting(Usage::limit).containsExactly(Limit.INDEXES);
+    assertThat(start.breaches()).extracting(Usage::limit).containsExactly(limit);
+  }
+
+  /** The backup is given as multiples of the present records and bytes. */
+  @ParameterizedTest
+  @CsvSource({
+    "OVERWRITE, 1, 1, true",
+    "KEEP, 1, 1, true",
+    "OVERWRITE, 0.1, 1, false",
+    "KEEP, 10, 1, false",
+    "KEEP, 1, 2, true",
+    "OVERWRITE, 10, 1, true"
+  })
+  void restoreCountsTheRecordsThatRemain(
+      RestoreSpec.ExistingRecords existing, double records, double bytes, boolean fits) {
+    Load backup = Load.of((long) (records * RECORDS), (long) (bytes * DATA));
+
+    assertThat(cluster(Limit.USED, TIGHT).restoring(NAME, backup, existing).breaches().isEmpty())
+        .isEqualTo(fits);
+  }
+
+  @Test
+  void adviceNamesTheVolumeAndEndsWithWhatNeedsARevert() {
+    assertThat(assess(Limit.USED, TIGHT, Kind.LOWER_LIMIT).remedies())
+        .satisfiesExactly(
+            limit -> assertThat(limit).startsWith("set stop-writes-used-pct"),
+            size -> assertThat(size).startsWith("set filesize").contains("expand the volume"),
+            pods -> assertThat(pods).startsWith("revert the edit, raise spec.size"));
+  }
+
+  @Test
+  void peakNamesEveryPodThatMayReachIt() {
+    Forecast away = assess(Limit.USED, TIGHT, Kind.RESTART_OR_DRAIN).forecast();
+    Forecast start = assess(Limit.USED, TIGHT, Kind.COLD_START).forecast();
+
+    assertThat(away.podsAt(away.peaks().getFirst())).containsExactly("a", "b");
+    assertThat(start.podsAt(start.peaks().getFirst())).isEqualTo(LAST);
   }
 
   @Test
@@ -140,7 +179,9 @@ class ForecastTest {
       case SCALE_UP -> cluster.adding(List.of("d"));
       case HIGHER_FACTOR -> cluster.withReplicas(Map.of(NAME, 3));
       case LOWER_LIMIT -> cluster.withLimits(PODS, node -> node(node.pod(), limit, room - 0.5));
-      case RESTORE -> cluster.restoring(NAME, cluster.loads().get(NAME).times(1.5));
+      case RESTORE ->
+          cluster.restoring(
+              NAME, cluster.loads().get(NAME).times(1.5), RestoreSpec.ExistingRecords.FAIL);
     };
   }
 

@@ -53,6 +53,43 @@ class EvictionChecksTest {
     assertThat(checks(cluster).evictableMembers(1)).isEqualTo(blocked ? 0 : 1);
   }
 
+  /** Each node has 666 records, of which the last nsup cycle counted 650 without a TTL. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1:buckets=600,0,0 | expired_objects=0 | 0 | 1",
+        "1:buckets=600,0,0 | non_expirable_objects=680 | 0 | 1",
+        "1:buckets=600,0,10 | expired_objects=0 | 0 | 0",
+        "864:buckets=600,0,0 | expired_objects=0 | 0 | 0",
+        "1:buckets=0,0,0 | expired_objects=0 | 0 | 0",
+        "1:buckets=600,0,0 | expired_objects=0 | 60 | 0",
+        "1:buckets=600,0,0 | default-ttl=60 | 0 | 0",
+        "1:buckets=600,0,0 | expired_objects=1 | 0 | 0",
+        "1:buckets=600,0,0 | evicted_objects=1 | 0 | 0",
+        "1:buckets=600,0,0 | non_expirable_objects=600 | 0 | 0",
+        "1:buckets=600,0,0 | nsup-hist-period=0 | 0 | 0",
+        "1:buckets=600,0,0 | nsup-hist-period=86400 | 0 | 0"
+      })
+  void insertsAllowADrainWhileNothingIndicatesATtl(
+      String histogram, String statistic, int ttlOfSet, int evictable) {
+    TestCluster cluster =
+        reporting(
+            TestCluster.stable(3),
+            NEAR_THRESHOLD
+                + " non_expirable_objects=650 default-ttl=0 nsup-hist-period=3600 "
+                + statistic);
+    for (String pod : cluster.podNames()) {
+      cluster
+          .pod(pod)
+          .responses()
+          .set("histogram:namespace=test;type=ttl", "units=seconds:bucket-width=" + histogram)
+          .set("sets/test", "ns=test:set=s:default-ttl=" + ttlOfSet + ";");
+    }
+
+    assertThat(checks(cluster).evictableMembers(1)).isEqualTo(evictable);
+  }
+
   @Test
   void nodesThatHoldEveryRecordTakeOverNothing() {
     TestCluster cluster =

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The values that a server reports for its dynamic parameters if nobody has changed them. */
+/** The values that a server reports for its dynamic parameters if no user has changed them. */
 public final class ExpectedConfig {
   /** The operator itself changes the first two on running servers. An MTU of 0 is computed. */
   private static final Set<String> NOT_COMPARED =

@@ -53,7 +53,22 @@ public final class InfoCommands {
 
   private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
 
+  /** The first bucket has the records without a TTL, and those that expire within its width. */
+  private static final Pattern ONLY_FIRST_SECOND =
+      Pattern.compile(":bucket-width=1:buckets=[1-9]\\d*,[0,]+$");
+
   private InfoCommands() {}
+
+  /**
+   * Returns the command that tells whether the last TTL histogram of a namespace found records, and
+   * none with a TTL. The server builds it at its start and once per {@code nsup-hist-period},
+   * unless the namespace is empty (8.1.2).
+   */
+  public static InfoCommand<Boolean> histogramHasNoTtls(String namespace) {
+    return new InfoCommand<>(
+        "histogram:namespace=" + namespace + ";type=ttl",
+        text -> new Reading.Known<>(ONLY_FIRST_SECOND.matcher(text).find()));
+  }
 
   /** Returns the command for the statistics and the configuration of a namespace. */
   public static InfoCommand<InfoFields> namespace(String name) {

@@ -100,11 +100,20 @@ public record DataLossOverride(
 
   /** Returns the message fragment that explains how to accept the loss of these namespaces. */
   public String hint(Collection<String> namespaces) {
+    return hintToAccept("the data loss", namespaces);
+  }
+
+  /** The same for a change that loses no record, but makes these namespaces reject writes. */
+  public String stopWritesHint(Collection<String> namespaces) {
+    return hintToAccept("that writes stop", namespaces);
+  }
+
+  private String hintToAccept(String outcome, Collection<String> namespaces) {
     String ignored =
         value.isEmpty() || !covered().isEmpty()
             ? ""
             : " (the annotation's current value lacks the ID of this change)";
-    return "to accept the data loss" + ignored + ", run: " + command(namespaces);
+    return "to accept " + outcome + ignored + ", run: " + command(namespaces);
   }
 
   /** Returns one failure for the namespaces that are not covered, given the risk of each. */

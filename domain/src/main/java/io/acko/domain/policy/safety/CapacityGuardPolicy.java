@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
@@ -44,12 +45,20 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   /** A user may want to stop writes, so the annotation allows that too. Being a cache does not. */
   private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    for (Assessment rack : facts.ofLimits()) {
+    List<Assessment> racks = facts.ofLimits();
+    for (Assessment rack : racks) {
       for (Usage breach : rack.breaches()) {
         if (!consent.covered().contains(breach.namespace())) {
+          List<String> names = List.of(breach.namespace());
+          // The annotation also covers an eviction in another rack.
+          boolean evicts =
+              racks.stream()
+                  .anyMatch(
+                      one -> one.breaches(Limit.Outcome.EVICTS).containsKey(breach.namespace()));
+          String hint = evicts ? consent.hint(names) : consent.stopWritesHint(names);
           return PolicyResult.waitFor(
               breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
-              NOT_APPLIED + rack.explain(breach) + "; " + consent.hint(List.of(breach.namespace())),
+              NOT_APPLIED + rack.explain(breach) + "; " + hint,
               RECHECK);
         }
       }

@@ -219,7 +219,8 @@ final class CopyCounter {
       case RUNNING -> isSameRun(pod, stable);
       // A former member has started, so this state comes from an outdated cache.
       case ABSENT -> pod.uid().equals(stable.pods().get(pod.name()));
-      // A machine that the peers, the operator and Kubernetes have all lost counts as stopped.
+      // A machine that the other nodes, the operator and Kubernetes have all lost counts as
+      // stopped.
       case ENDED, UNKNOWN -> false;
     };
   }

@@ -29,6 +29,15 @@ class CapacityGuardPolicyTest {
     assertThat(waitOf(cluster.allowDataLoss("test"))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"evict-used-pct: 6, true", "stop-writes-used-pct: 6, false"})
+  void onlyAnEvictionIsCalledDataLoss(String limit, boolean losesData) {
+    PolicyResult.Wait wait =
+        (PolicyResult.Wait) new CapacityGuardPolicy().evaluate(edited(limit).context());
+
+    assertThat(wait.reason().message().contains("data loss")).isEqualTo(losesData);
+  }
+
   @Test
   void limitAboveTheUsageIsApplied() {
     assertThat(waitOf(edited("evict-used-pct: 12"))).isEmpty();

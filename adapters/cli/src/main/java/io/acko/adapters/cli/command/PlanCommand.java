@@ -193,7 +193,8 @@ public final class PlanCommand extends CliCommand {
     }
     PlanPrinter plan = printer.apply(preview);
     plan.printChange(writer());
-    if (!noSimulation) {
+    // Without the records, the simulation would complete a rollout that has to wait.
+    if (!noSimulation && preview.forecast().waits().isEmpty()) {
       simulation
           .get()
           .ifPresentOrElse(

@@ -10,7 +10,9 @@ import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Prints the capacity forecast, the waits and the verdict of a change. */
 final class ForecastPrinter {
@@ -33,23 +35,34 @@ final class ForecastPrinter {
         if (!steps.isEmpty()) {
           writer.section("capacity forecast (fullest node; ! marks a limit that is reached)");
         }
-        steps.forEach(step -> printStep(writer, step));
+        Map<List<?>, Long> highest = new HashMap<>();
+        steps.forEach(step -> printStep(writer, step, highest));
       }
     }
   }
 
-  private static void printStep(TextWriter writer, Assessment step) {
+  /** The steps of a rollout are alike, so a figure is printed again only if it is higher. */
+  private static void printStep(TextWriter writer, Assessment step, Map<List<?>, Long> highest) {
     List<Usage> peaks = step.forecast().peaks();
-    if (peaks.isEmpty()) {
+    List<Usage> shown = new ArrayList<>();
+    for (Usage usage : peaks) {
+      List<?> subject =
+          List.of(step.change(), usage.namespace(), usage.set(), usage.limit(), usage.isReached());
+      boolean matters =
+          usage.ratio() >= NEAR || usage.limit() == Limit.USED || isNearest(usage, peaks);
+      if (matters && usage.percent() > highest.getOrDefault(subject, -1L)) {
+        highest.put(subject, usage.percent());
+        shown.add(usage);
+      }
+    }
+    if (shown.isEmpty()) {
       return;
     }
     writer.text("  ", step.situation());
-    for (Usage usage : peaks) {
-      if (usage.ratio() >= NEAR || usage.limit() == Limit.USED || isNearest(usage, peaks)) {
-        writer.item(
-            usage.isReached() ? "  !  " : "     ",
-            "namespace " + usage.namespace() + " would " + usage.describe());
-      }
+    for (Usage usage : shown) {
+      writer.item(
+          usage.isReached() ? "  !  " : "     ",
+          "namespace " + usage.namespace() + " would " + usage.describe());
     }
   }
 

@@ -6,6 +6,7 @@ import io.acko.application.plan.PlanVerdict;
 import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.RolloutForecast;
 import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Forecast;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonArray;
@@ -111,15 +112,16 @@ public final class PlanDocument {
   }
 
   private static JsonObject step(Assessment step) {
+    Forecast forecast = step.forecast();
     return JsonObject.build()
         .put("step", step.situation())
-        .put("limits", array(step.forecast().peaks(), PlanDocument::usage))
+        .put("limits", array(forecast.peaks(), peak -> usage(peak, forecast.podsAt(peak))))
         .build();
   }
 
-  private static JsonObject usage(Usage usage) {
+  private static JsonObject usage(Usage usage, List<String> pods) {
     return JsonObject.build()
-        .put("pod", usage.pod())
+        .put("pods", JsonArray.ofTexts(pods))
         .put("namespace", usage.namespace())
         .put("set", usage.set())
         .put("setting", usage.limit().setting())

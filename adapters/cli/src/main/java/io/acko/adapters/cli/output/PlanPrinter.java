@@ -21,6 +21,7 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,8 +200,17 @@ public final class PlanPrinter {
     if (steps.isEmpty() && awaited.isEmpty()) {
       writer.line("  has nothing to do");
     }
-    for (WaitReason one : awaited) {
-      writer.item("  waits  ", one.message() + " [" + one.reason().text() + "]");
+    // Every edit waits for this status update.
+    List<WaitReason> shown =
+        awaited.stream().filter(one -> one.reason() != Reason.GENERATION_NOT_OBSERVED).toList();
+    if (steps.isEmpty() && shown.size() < awaited.size()) {
+      writer.line("  records the new generation in the status");
+    }
+    for (WaitReason one : shown) {
+      boolean isInConclusion =
+          preview.forecast().waits().stream().anyMatch(one.problem()::isSameAs);
+      String message = isInConclusion ? "as described below" : one.message();
+      writer.item("  waits  ", message + " [" + one.reason().text() + "]");
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** Prints the timeline of a simulated rollout. */
 public record SimulatedChangePrinter(SimulatedChange change) {
-  private static final int MAX_EVENTS = 60;
+  private static final int MAX_EVENTS = 25;
 
   /** Prints one line per event, then the result. */
   public void print(TextWriter writer) {

@@ -68,6 +68,10 @@ class PlanAgreementTest {
   void restartWithoutRoomWaits() {
     start(3, 50);
     spec.image(IMAGE);
+
+    assertThat(printed(plan()))
+        .contains("while demo-0-2 is away")
+        .doesNotContain("while demo-0-0 is away");
     requireWait(Reason.INSUFFICIENT_CAPACITY, "demo-0-2");
   }
 
@@ -91,13 +95,11 @@ class PlanAgreementTest {
     start(4, 38);
     spec.size(2);
     ChangePreview preview = plan();
-    StringWriter text = new StringWriter();
-    PlanPrinter.live(preview, env.engine().now())
-        .printConclusion(new TextWriter(new PrintWriter(text), 100));
+
     PlanDocument document = new PlanDocument();
     document.add(preview);
 
-    assertThat(text.toString())
+    assertThat(printed(preview))
         .containsSubsequence(
             "without demo-0-3",
             "stop-writes-used-pct is 70",
@@ -134,6 +136,7 @@ class PlanAgreementTest {
     spec.override(evictingAt(6));
 
     assertThat(plan().verdict()).isEqualTo(PlanVerdict.COULD_LOSE_DATA);
+    assertThat(printed(plan())).containsOnlyOnce("The spec is not applied");
     requireWait(Reason.SPEC_WOULD_LOSE_DATA, "");
   }
 
@@ -206,6 +209,12 @@ class PlanAgreementTest {
     assertThat(reported.subject()).isEqualTo(pod);
     assertThat(preview.forecast().waits()).first().matches(reported::isSameAs);
     assertThat(preview.verdict()).isIn(PlanVerdict.WOULD_WAIT, PlanVerdict.COULD_LOSE_DATA);
+  }
+
+  private String printed(ChangePreview preview) {
+    StringWriter text = new StringWriter();
+    PlanPrinter.live(preview, env.engine().now()).print(new TextWriter(new PrintWriter(text), 100));
+    return text.toString();
   }
 
   private ChangePreview plan() {

@@ -23,7 +23,7 @@ record CapacityAdvice(String text) {
   }
 
   boolean needsRevertFirst() {
-    return text.startsWith("revert the edit and first");
+    return text.startsWith("revert the edit,");
   }
 
   Optional<String> infoCommand() {
