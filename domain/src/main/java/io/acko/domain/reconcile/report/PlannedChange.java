@@ -43,6 +43,8 @@ final class PlannedChange {
   /** Returns whether every node that has left was meant to, and no server has failed since. */
   boolean explainsAllAbsences() {
     return state.lostNodes().keySet().stream().allMatch(state::hasLeftAsPlanned)
+        // A node that is split off stays ready and responds, so it is not listed as lost.
+        && podProblems.stream().noneMatch(problem -> problem.reason() == Reason.MEMBER_SPLIT)
         && input.observed().pods().stream().noneMatch(PlannedChange::hasFailed);
   }
 
