@@ -167,8 +167,8 @@ final class ExpectedState {
 
   /** Requires that the PDB allows the evictions that the spec allows. */
   private Optional<String> budget(IntPredicate lacksRoom) {
-    boolean explainsRefusal =
-        cluster.clusterStatus().problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
+    Optional<Problem> refusal = cluster.clusterStatus().problem(Reason.EVICTION_WOULD_LOSE_DATA);
+    String cause = refusal.map(problem -> ": " + problem.message()).orElse("");
 
     int tolerated = ReplicationFactors.of(spec).evictable();
     JsonValue desired = spec.maxUnavailable().orElse(JsonValue.of(tolerated));
@@ -182,14 +182,17 @@ final class ExpectedState {
             most ->
                 most.asInteger()
                     .filter(
-                        n -> n < tolerated && (n > 0 || explainsRefusal) && lacksRoom.test(n + 1))
+                        n ->
+                            n < tolerated
+                                && (n > 0 || refusal.isPresent())
+                                && lacksRoom.test(n + 1))
                     .isEmpty())
         // With one replica on several nodes, every eviction loses writes.
         .filter(
             _ -> spec.size() == 1 || !ReplicationFactors.of(spec).byNamespace().containsValue(1))
         // A hibernated cluster has no pods to evict.
         .filter(_ -> !spec.disruptionBudgetDisabled() && !isHibernated())
-        .map(most -> "the PDB has maxUnavailable " + most.asText().orElse(""));
+        .map(most -> "the PDB has maxUnavailable " + most.asText().orElse("") + cause);
   }
 
   /**

@@ -37,8 +37,8 @@ final class RoutineWorkload {
   private static final Duration TIMEOUT = Duration.ofHours(24);
   private static final Duration PAUSE = Duration.ofSeconds(40);
 
-  /** The default {@code nsup-period}, and time for the operator to read its result. */
-  private static final Duration RECOUNT = Duration.ofSeconds(150);
+  /** The default {@code nsup-period}, and the up to 75 s between reconciles of an idle cluster. */
+  private static final Duration RECOUNT = Duration.ofSeconds(200);
 
   /** Longer than the time after which another wait would be overdue. */
   private static final Duration CANARY_REVIEW = Duration.ofMinutes(35);
