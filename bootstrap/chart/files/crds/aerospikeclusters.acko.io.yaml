@@ -6467,6 +6467,11 @@ spec:
                         \ It limits the deleted records that a cold start can load."
                       format: "int64"
                       type: "integer"
+                    peakOccupiedNodeBytes:
+                      description: "Most disk space that was occupied on one node,\
+                        \ in bytes."
+                      format: "int64"
+                      type: "integer"
                     records:
                       description: "Records in the cluster, without replicas. Updated\
                         \ with other fields, or when it changes by 10% and at least\

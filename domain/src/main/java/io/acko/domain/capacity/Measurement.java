@@ -167,8 +167,14 @@ final class Measurement {
     }
     double records = value(namespace.objects());
     double uncounted = Math.abs(records - value(contents.recordsWithoutTtl()));
-    boolean clientsSetNoTtls = contents.writtenWithoutTtls() && contents.evictions() == 0;
-    return uncounted > (clientsSetNoTtls ? records * MAX_UNCOUNTED : 0);
+    if (contents.histogramWithoutTtls() == 0 || contents.evictions() > 0) {
+      return uncounted > 0;
+    }
+    // A cycle that finds nothing to evict does not count either (8.1.2, nsup.c).
+    if (namespace.storage().hasReachedEvictionThreshold()) {
+      uncounted = Math.min(uncounted, Math.abs(records - (double) contents.histogramWithoutTtls()));
+    }
+    return uncounted > records * MAX_UNCOUNTED;
   }
 
   private NodeCapacity node(Server server) {
@@ -201,9 +207,8 @@ final class Measurement {
     if (limits.medium() == NamespaceLimits.Medium.MEMORY) {
       return new NodeStorage(limits, overhead, 0, 0);
     }
-    // A cold start does not load the partitions that the node has given to new nodes.
     double peakShare =
-        namespace.share() * status(name).map(NamespaceStatus::peakOccupiedBytes).orElse(0L);
+        status(name).map(one -> one.diskPeak().loadableBytes(namespace.share())).orElse(0.0);
     double peak = Math.max((double) usage.occupiedBytes(), peakShare);
     double room =
         Math.max(

@@ -85,10 +85,10 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
 
   ObservedNamespace namespace(
       boolean hasTruncatedSet,
-      boolean histogramHasNoTtls,
+      long histogramWithoutTtls,
       List<InfoFields> sets,
       Reading<BigInteger> held) {
-    ObservedContents contents = contents(hasTruncatedSet, histogramHasNoTtls, sets);
+    ObservedContents contents = contents(hasTruncatedSet, histogramWithoutTtls, sets);
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
@@ -138,7 +138,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   private ObservedContents contents(
-      boolean hasTruncatedSet, boolean histogramHasNoTtls, List<InfoFields> sets) {
+      boolean hasTruncatedSet, long histogramWithoutTtls, List<InfoFields> sets) {
     SortedMap<String, ObservedContents.SetUsage> usage = new TreeMap<>();
     for (InfoFields set : sets) {
       ToLongFunction<String> figure = key -> set.count(key).known().orElse(0L);
@@ -161,7 +161,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
                                 count("sindex_used_bytes")
                                     .map(secondary -> primary + ofSets + secondary))),
         count("non_expirable_objects"),
-        histogramHasNoTtls && hasRecentHistogram() && hasNoDefaultTtl(sets),
+        hasRecentHistogram() && hasNoDefaultTtl(sets) ? histogramWithoutTtls : 0,
         DELETES.stream().mapToLong(key -> value(key).orElse(0L)).sum(),
         value("evicted_objects").orElse(0L),
         hasTruncatedSet || isPositive("truncate_lut"),

@@ -69,7 +69,7 @@ public record NodeInfoQuery(int size) {
                     Stream.of(
                         InfoCommands.namespace(name),
                         InfoCommands.hasTruncatedSet(name),
-                        InfoCommands.histogramHasNoTtls(name),
+                        InfoCommands.histogramWithoutTtls(name),
                         namespaceConfig(name)))
             .toList());
   }
@@ -149,7 +149,7 @@ public record NodeInfoQuery(int size) {
                 name,
                 parser.namespace(
                     answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
-                    answers.reading(InfoCommands.histogramHasNoTtls(name)).is(true),
+                    answers.reading(InfoCommands.histogramWithoutTtls(name)).known().orElse(0L),
                     sets(name, answers),
                     first.reading(InfoCommands.replicas(name)))));
     return Collections.unmodifiableSortedMap(namespaces);

@@ -9,8 +9,8 @@ import java.util.SortedMap;
  * @param inMemory whether the storage engine is {@code memory}
  * @param indexBytes the primary, set and secondary indexes
  * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last nsup cycle
- * @param writtenWithoutTtls whether a TTL histogram of the last hour found no TTL, and neither the
- *     namespace nor a set has a {@code default-ttl}
+ * @param histogramWithoutTtls the records in a TTL histogram of the last hour; 0 if it found a TTL,
+ *     or if the namespace or a set has a {@code default-ttl}
  * @param deletes the deleted records of which this node was the master
  * @param evictions the evicted records, with replicas
  * @param truncated whether the namespace or one of its sets was truncated
@@ -19,7 +19,7 @@ public record ObservedContents(
     boolean inMemory,
     Reading<Long> indexBytes,
     Reading<Long> recordsWithoutTtl,
-    boolean writtenWithoutTtls,
+    long histogramWithoutTtls,
     long deletes,
     long evictions,
     boolean truncated,

@@ -57,6 +57,14 @@ public record ObservedStorageUsage(
             percent -> percent > 0 && settings.getOrDefault(CapacitySetting.NSUP_PERIOD, 0L) > 0);
   }
 
+  /** Returns whether each nsup cycle looks for records to evict. */
+  public boolean hasReachedEvictionThreshold() {
+    return usedPercent.known().orElse(0)
+            >= evictionThreshold(CapacitySetting.EVICT_USED).orElse(Long.MAX_VALUE)
+        || indexesPercent
+            >= evictionThreshold(CapacitySetting.EVICT_INDEXES_MEMORY).orElse(Long.MAX_VALUE);
+  }
+
   /** Returns how to enlarge this kind of storage, as an instruction. */
   public String howToEnlarge() {
     if (devices > 0) {

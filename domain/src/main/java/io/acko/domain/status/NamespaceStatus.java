@@ -17,8 +17,6 @@ import java.util.Optional;
  * @param records the records of the whole cluster without their replicas; follows the servers in
  *     steps
  * @param migratingPartitions what all nodes together have left to send or receive
- * @param peakOccupiedBytes the most disk that one copy of all records has occupied in a stable
- *     cluster, in steps
  */
 public record NamespaceStatus(
     int usedPercent,
@@ -30,7 +28,26 @@ public record NamespaceStatus(
     Optional<Reason> warning,
     long records,
     long migratingPartitions,
-    long peakOccupiedBytes) {
+    DiskPeak diskPeak) {
+
+  /**
+   * The most disk that the records have occupied, in steps.
+   *
+   * @param copyBytes by one copy of all records, in a stable cluster
+   * @param nodeBytes on one node, at any time
+   */
+  public record DiskPeak(long copyBytes, long nodeBytes) {
+    public static final DiskPeak NONE = new DiskPeak(0, 0);
+
+    /**
+     * Returns the most that a cold start can load on a node with this share of one copy. It skips
+     * the partitions that the node has given away, and those that it has received came without
+     * their dead records.
+     */
+    public double loadableBytes(double share) {
+      return Math.min(copyBytes * share, (double) nodeBytes);
+    }
+  }
 
   public NamespaceStatus {
     stopWritesPods = List.copyOf(stopWritesPods);
@@ -38,7 +55,7 @@ public record NamespaceStatus(
   }
 
   /** Returns a copy with the counts of the whole cluster. */
-  public NamespaceStatus withCounts(long allRecords, long migrating, long peakBytes) {
+  public NamespaceStatus withCounts(long allRecords, long migrating, DiskPeak peak) {
     return new NamespaceStatus(
         usedPercent,
         limitPercent,
@@ -49,7 +66,7 @@ public record NamespaceStatus(
         warning,
         allRecords,
         migrating,
-        peakBytes);
+        peak);
   }
 
   /** Describes the usage in one line. */

@@ -68,6 +68,9 @@ class EvictionChecksTest {
         "1:buckets=600,0,0 | expired_objects=1 | 0 | 0",
         "1:buckets=600,0,0 | evicted_objects=1 | 0 | 0",
         "1:buckets=600,0,0 | non_expirable_objects=600 | 0 | 0",
+        "1:buckets=660,0,0 | non_expirable_objects=0 | 0 | 0",
+        "1:buckets=660,0,0 | non_expirable_objects=0 storage-engine.evict-used-pct=8 | 0 | 1",
+        "1:buckets=600,0,0 | non_expirable_objects=0 storage-engine.evict-used-pct=8 | 0 | 0",
         "1:buckets=600,0,0 | nsup-hist-period=0 | 0 | 0",
         "1:buckets=600,0,0 | nsup-hist-period=86400 | 0 | 0"
       })

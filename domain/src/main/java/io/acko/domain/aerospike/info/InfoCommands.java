@@ -55,19 +55,25 @@ public final class InfoCommands {
 
   /** The first bucket has the records without a TTL, and those that expire within its width. */
   private static final Pattern ONLY_FIRST_SECOND =
-      Pattern.compile(":bucket-width=1:buckets=[1-9]\\d*,[0,]+$");
+      Pattern.compile(":bucket-width=1:buckets=(\\d{1,18}),[0,]+$");
 
   private InfoCommands() {}
 
   /**
-   * Returns the command that tells whether the last TTL histogram of a namespace found records, and
-   * none with a TTL. The server builds it at its start and once per {@code nsup-hist-period},
-   * unless the namespace is empty (8.1.2).
+   * Returns the command for the records in the last TTL histogram of a namespace; 0 if any had a
+   * TTL. The server builds it at its start and once per {@code nsup-hist-period}, unless the
+   * namespace is empty (8.1.2).
    */
-  public static InfoCommand<Boolean> histogramHasNoTtls(String namespace) {
+  public static InfoCommand<Long> histogramWithoutTtls(String namespace) {
     return new InfoCommand<>(
         "histogram:namespace=" + namespace + ";type=ttl",
-        text -> new Reading.Known<>(ONLY_FIRST_SECOND.matcher(text).find()));
+        text ->
+            new Reading.Known<>(
+                ONLY_FIRST_SECOND
+                    .matcher(text)
+                    .results()
+                    .mapToLong(match -> Long.parseLong(match.group(1)))
+                    .sum()));
   }
 
   /** Returns the command for the statistics and the configuration of a namespace. */

@@ -15,6 +15,7 @@ import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.NamespaceStatus.DiskPeak;
 import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,24 +126,26 @@ public final class NamespaceStatusCalculator {
         stored < EXACT_RECORDS
             || Math.abs(records - stored) >= Math.max(MIN_RECORD_STEP, stored * RECORD_STEP);
     return usage(name)
-        .withCounts(
-            complete && (exact || changed) ? records : stored, migrating, peakOccupiedBytes());
+        .withCounts(complete && (exact || changed) ? records : stored, migrating, diskPeak());
   }
 
-  /** A cold start does not load the partitions that a node held only during a migration. */
-  private long peakOccupiedBytes() {
-    long peak = before.map(NamespaceStatus::peakOccupiedBytes).orElse(0L);
-    if (!isSettled() || observed.status().trueCondition(ConditionType.RECONCILING).isPresent()) {
-      return peak;
-    }
+  private DiskPeak diskPeak() {
+    DiskPeak peak = before.map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
+    // A cold start does not load the partitions that a node held only during a migration.
+    boolean stable =
+        isSettled() && observed.status().trueCondition(ConditionType.RECONCILING).isEmpty();
     for (Node node : nodes) {
       ObservedStorageUsage storage = node.storage();
+      if (storage.files() + storage.devices() == 0 || node.used() == 0) {
+        continue;
+      }
       long step = storage.totalBytes().known().orElse(0L) * USAGE_STEP / 100;
+      long occupied = storage.occupiedBytes();
       double share = node.namespace().share();
-      if (storage.files() + storage.devices() > 0
-          && node.used() > 0
-          && storage.occupiedBytes() >= peak * share + step) {
-        peak = Math.round(storage.occupiedBytes() / share);
+      if (stable && occupied >= peak.copyBytes() * share + step) {
+        peak = new DiskPeak(Math.round(occupied / share), Math.max(occupied, peak.nodeBytes()));
+      } else if (occupied >= peak.nodeBytes() + step) {
+        peak = new DiskPeak(peak.copyBytes(), occupied);
       }
     }
     return peak;
@@ -199,7 +202,7 @@ public final class NamespaceStatusCalculator {
                     warning,
                     0,
                     0,
-                    0));
+                    DiskPeak.NONE));
   }
 
   private boolean hasAllNodes() {

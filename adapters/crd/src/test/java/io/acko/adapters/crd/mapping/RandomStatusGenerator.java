@@ -117,7 +117,7 @@ final class RandomStatusGenerator {
                     maybe(() -> one(Reason.values())),
                     count(),
                     count(),
-                    count()))),
+                    new NamespaceStatus.DiskPeak(count(), count())))),
         maybe(this::progress),
         maybe(() -> new LastBackup(text(), time(), time(), text())),
         maybe(

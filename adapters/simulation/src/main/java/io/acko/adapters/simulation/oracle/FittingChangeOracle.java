@@ -62,7 +62,7 @@ public final class FittingChangeOracle implements Oracle {
     BulkRecords bulk = mesh.bulk();
     double share = Math.min(1, sizing.replicas() / (sizing.pods() - 1.0));
     double records = share * BulkRecords.PARTITIONS * (bulk.live() + bulk.dead());
-    if (levels(sizing, records).stream()
+    if (levels(sizing, records, bulk.hasTtls()).stream()
         .anyMatch(level -> level.limit > 0 && level.used >= TIGHT * level.limit)) {
       WARNINGS.forEach(reason -> alarms.expect(reason.text()));
       alarms.expect("CapacityLow");
@@ -114,11 +114,15 @@ public final class FittingChangeOracle implements Oracle {
     // The IDs rise with the ordinals, and a scale-down removes the highest ordinal.
     List<NodeId> nodes = mesh.running().stream().map(Server::id).sorted().toList();
     List<NodeId> staying = nodes.stream().limit(after.pods()).toList();
-    List<Level> present = levels(before, fullest(nodes, before) * bulk.live());
+    boolean evicts =
+        bulk.hasTtls()
+            || ((stopsCounting(nodes, before) || (restarts && stopsCounting(staying, after)))
+                && lacksHistogram(fullest(staying, after) != fullest(nodes, before), restarts));
+    List<Level> present = levels(before, fullest(nodes, before) * bulk.live(), evicts);
     boolean startsServers = restarts || after.pods() > before.pods();
     long perPartition = bulk.live() + (startsServers ? bulk.dead() : 0);
     if (!restarts) {
-      return hasRoom(levels(after, fullest(staying, after) * perPartition), present);
+      return hasRoom(levels(after, fullest(staying, after) * perPartition, evicts), present);
     }
     // A server that starts would repeat the last eviction, however much room it has.
     if (mesh.running().getFirst().evictionCutoff("test") > 0) {
@@ -129,11 +133,31 @@ public final class FittingChangeOracle implements Oracle {
       Collections.rotate(others, first);
       others.subList(0, podsAway).clear();
       double records = fullest(others, after) * perPartition;
-      if (!hasRoom(levels(before, records), present) || !hasRoom(levels(after, records), present)) {
+      if (!hasRoom(levels(before, records, evicts), present)
+          || !hasRoom(levels(after, records, evicts), present)) {
         return false;
       }
     }
     return true;
+  }
+
+  /**
+   * A server that stays above an eviction threshold no longer counts its records without a TTL
+   * (8.1.2). Unless it has a histogram of them, nobody can know that a change evicts none.
+   */
+  private boolean stopsCounting(List<NodeId> nodes, Sizing sizing) {
+    double records = fullest(nodes, sizing) * mesh.bulk().live();
+    List<Level> thresholds = new ArrayList<>(levels(sizing, records, /* evicts= */ true));
+    thresholds.removeAll(levels(sizing, records, /* evicts= */ false));
+    return thresholds.stream().anyMatch(level -> level.used >= level.limit);
+  }
+
+  /** A histogram is outdated by a new share, and a server that starts empty builds none. */
+  private boolean lacksHistogram(boolean changesShare, boolean restarts) {
+    boolean inMemory = mesh.running().getFirst().setting("test", "storage-engine.filesize") == 0;
+    return (restarts && (inMemory || changesShare))
+        || !mesh.running().stream()
+            .allMatch(server -> server.namespaces().getFirst().hasCurrentTtlHistogram());
   }
 
   private static boolean hasRoom(List<Level> levels, List<Level> present) {
@@ -150,7 +174,7 @@ public final class FittingChangeOracle implements Oracle {
     return Collections.max(mesh.bulk().partitions(nodes, sizing.replicas()).values());
   }
 
-  private List<Level> levels(Sizing sizing, double records) {
+  private List<Level> levels(Sizing sizing, double records, boolean evicts) {
     double percentPerRecord =
         100.0 * mesh.running().getFirst().recordBytes() / sizing.get(Setting.STORAGE_BYTES);
     double data = records * percentPerRecord;
@@ -161,7 +185,7 @@ public final class FittingChangeOracle implements Oracle {
             .orElse(0);
     long budget = sizing.get(Setting.INDEX_BUDGET_BYTES);
     double indexes = budget == 0 ? 0 : 100 * records * StorageUsage.INDEX_ENTRY_BYTES / budget;
-    boolean evicts = mesh.bulk().hasTtls();
+
     return List.of(
         new Level(data, sizing.get(Setting.STOP_WRITES_PERCENT)),
         new Level(data + dead * percentPerRecord, 100 - sizing.get(Setting.AVAILABLE_PERCENT)),

@@ -23,6 +23,7 @@ class ProductionScenarioTest {
           SCALE_UP           | 1 | size=2,earlier eviction=true
           EVICTION_THRESHOLD | 6 | fill percent=30,evict percent=60,dynamic config=true
           DRAIN              | 0 | pvcs=true,fill percent=32,evict percent=50,ttl percent=0
+          EVICTION_THRESHOLD | 20 | pvcs=true,fill percent=30,ttl percent=0
           """)
   void changeDoesNoHarmAndWaitsOnlyForRoom(String change, String percent, String cluster) {
     ChoiceScript choices =
@@ -39,5 +40,18 @@ class ProductionScenarioTest {
             .withChoices(choices);
 
     assertThat(Simulation.run(scenario).violations()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the next reconcile is a minute after the recount, routine, 1200010",
+    "a drained node stops counting above its threshold, routine, 1200070",
+    "a restarted node stops counting above its threshold, routine, 1200410",
+    "a scale-down follows a truncation, short, 1200431"
+  })
+  void seedHasNoViolations(String situation, String profile, long seed) {
+    SimulationResult outcome = Simulation.run(Scenario.of(Scenario.Profile.parse(profile), seed));
+
+    assertThat(outcome.violations()).as(() -> situation + ": " + outcome.text()).isEmpty();
   }
 }

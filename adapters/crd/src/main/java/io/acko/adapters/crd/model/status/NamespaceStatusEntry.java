@@ -27,7 +27,9 @@ record NamespaceStatusEntry(
         long migratingPartitions,
     @JsonPropertyDescription(
             "Most disk space that a copy has occupied, in bytes. It limits the deleted records that a cold start can load.")
-        Optional<Long> peakOccupiedBytes) {
+        Optional<Long> peakOccupiedBytes,
+    @JsonPropertyDescription("Most disk space that was occupied on one node, in bytes.")
+        Optional<Long> peakOccupiedNodeBytes) {
 
   static NamespaceStatusEntry of(NamespaceStatus status) {
     return new NamespaceStatusEntry(
@@ -40,7 +42,8 @@ record NamespaceStatusEntry(
         status.warning().map(Reason::text),
         status.records(),
         status.migratingPartitions(),
-        Optional.of(status.peakOccupiedBytes()).filter(bytes -> bytes > 0));
+        Optional.of(status.diskPeak().copyBytes()).filter(bytes -> bytes > 0),
+        Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes > 0));
   }
 
   NamespaceStatus toDomain() {
@@ -54,6 +57,7 @@ record NamespaceStatusEntry(
         warning.flatMap(Reason::of),
         records,
         migratingPartitions,
-        peakOccupiedBytes.orElse(0L));
+        new NamespaceStatus.DiskPeak(
+            peakOccupiedBytes.orElse(0L), peakOccupiedNodeBytes.orElse(0L)));
   }
 }

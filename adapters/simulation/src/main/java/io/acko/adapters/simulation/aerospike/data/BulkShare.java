@@ -26,6 +26,7 @@ public final class BulkShare {
     assign(Objects.requireNonNull(owner.partitionTable(), "not a member"));
     partitionsWithDead = partitions;
     evictedEarlier = dead();
+    owner.buildTtlHistogram();
   }
 
   /** Lets a server that starts receive its part by migrations. */

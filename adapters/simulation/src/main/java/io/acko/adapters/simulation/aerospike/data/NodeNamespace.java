@@ -22,6 +22,7 @@ public final class NodeNamespace {
   private long expired;
   private long evicted;
   private long nonExpirable;
+  private Optional<TtlHistogram> ttlHistogram = Optional.empty();
 
   /**
    * The truncation marks that this process has received, by set; the empty name is the namespace.
@@ -96,12 +97,37 @@ public final class NodeNamespace {
 
   /** Counts the records without a TTL, as an nsup cycle does. */
   public void countNonExpirable() {
-    nonExpirable =
-        bulk.withoutTtl()
-            + Arrays.stream(copies)
-                .flatMap(PartitionReplica::records)
-                .filter(record -> record.expiresAt() == StoredRecord.NEVER)
-                .count();
+    nonExpirable = withoutTtl();
+  }
+
+  /** Returns the last TTL histogram; empty if none was built. */
+  public Optional<TtlHistogram> ttlHistogram() {
+    return ttlHistogram;
+  }
+
+  /** Returns whether the histogram has the records without a TTL, to within 1%. */
+  public boolean hasCurrentTtlHistogram() {
+    long records = withoutTtl();
+    return ttlHistogram.isPresent()
+        && Math.abs(ttlHistogram.get().withoutTtl() - records) * 100 <= records;
+  }
+
+  /** Builds the TTL histogram, unless the namespace is empty (server 8.1.2). */
+  public void buildTtlHistogram() {
+    long records =
+        bulk.records() + Arrays.stream(copies).flatMap(PartitionReplica::records).count();
+    if (records > 0) {
+      long permanent = withoutTtl();
+      ttlHistogram = Optional.of(new TtlHistogram(permanent, records - permanent));
+    }
+  }
+
+  private long withoutTtl() {
+    return bulk.withoutTtl()
+        + Arrays.stream(copies)
+            .flatMap(PartitionReplica::records)
+            .filter(record -> record.expiresAt() == StoredRecord.NEVER)
+            .count();
   }
 
   public BulkShare bulk() {

@@ -1,7 +1,9 @@
 package io.acko.adapters.simulation.aerospike.info;
 
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
+import io.acko.adapters.simulation.aerospike.data.TtlHistogram;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
@@ -48,7 +50,7 @@ final class Indexes {
         .add("sindex-exists", command -> Boolean.toString(exists(key(command))))
         .add("sindex-stat", this::statistics)
         .add("sindex", this::old)
-        .add("histogram", Indexes::histogram)
+        .add("histogram", this::histogram)
         .add("index-pressure", _ -> pressure());
   }
 
@@ -117,9 +119,21 @@ final class Indexes {
     return command.path().size() > 1 && !exists(key) ? "ERROR:201:no index" : "";
   }
 
-  private static String histogram(Command command) {
+  private Optional<String> ttlHistogram(Command command) {
+    if (!command.parameter("type").equals(Optional.of("ttl"))) {
+      return Optional.empty();
+    }
+    return command
+        .namespace()
+        .flatMap(server::nodeNamespace)
+        .flatMap(NodeNamespace::ttlHistogram)
+        .map(TtlHistogram::text);
+  }
+
+  private String histogram(Command command) {
     return Command.namespaceError(command.namespace())
         .or(() -> command.missing("type"))
+        .or(() -> ttlHistogram(command))
         .orElseGet(
             () ->
                 HISTOGRAMS.contains(command.parameter("type").orElse(""))

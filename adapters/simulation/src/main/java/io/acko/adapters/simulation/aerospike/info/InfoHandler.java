@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Answers one server's info commands in the format measured on 8.1.2. Commands that only log return
- * {@code ok}, and histograms are empty.
+ * {@code ok}, and size histograms are empty.
  */
 public final class InfoHandler {
   private final Mesh mesh;

@@ -65,7 +65,7 @@ public final class Mesh {
     boolean loadsBulk = server.namespaces().stream().anyMatch(data -> data.bulk().records() > 0);
     Duration coldStart = loadsBulk ? bulk.profile().coldStart() : Duration.ZERO;
     notifyListeners(listener -> listener.started(server));
-    server.namespaces().forEach(data -> new NamespaceSupervisor(this, server, data).schedule());
+    server.namespaces().forEach(data -> new NamespaceSupervisor(this, server, data).start());
     after(
         settings.timings().opening(random, records) + coldStart.toMillis(),
         () -> {

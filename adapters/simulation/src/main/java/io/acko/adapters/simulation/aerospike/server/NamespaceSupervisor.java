@@ -21,7 +21,21 @@ record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
   /** How often a disabled supervisor looks for a dynamic change of its period. */
   private static final Duration DISABLED_PERIOD = Duration.ofMinutes(1);
 
-  void schedule() {
+  void start() {
+    schedule();
+    buildHistograms();
+  }
+
+  /** Runs at the start and once per {@code nsup-hist-period}, also above an eviction threshold. */
+  private void buildHistograms() {
+    Duration period = Duration.ofSeconds(setting("nsup-hist-period"));
+    if (server.isRunning() && period.isPositive()) {
+      data.buildTtlHistogram();
+      mesh.after(period.toMillis(), this::buildHistograms);
+    }
+  }
+
+  private void schedule() {
     Duration period = Duration.ofSeconds(setting("nsup-period"));
     mesh.after((period.isZero() ? DISABLED_PERIOD : period).toMillis(), this::run);
   }
