@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** Derives the load and the layout from what the servers report. */
 final class Measurement {
+  /** The part of the records by which the count of the last nsup cycle may be out of date. */
+  private static final double MAX_UNCOUNTED = 0.05;
+
   private final ObservedCluster observed;
   private final List<String> members;
   private final Instant now;
@@ -152,10 +155,26 @@ final class Measurement {
     return Math.max(byMasters, withSilentNodes / max(nodes, ObservedNamespace::replicationFactor));
   }
 
-  /** The count is that of the last nsup cycle, so it proves something only while it matches. */
+  /**
+   * No statistic counts TTLs as they are written. The count of the last nsup cycle is enough while
+   * it matches. A small difference is either inserts and deletes since then or a few records with a
+   * TTL, and the histogram tells these apart.
+   */
   private static boolean mayHaveTtls(ObservedNamespace namespace) {
-    return namespace.hasExpirations()
-        || !namespace.storage().contents().recordsWithoutTtl().equals(namespace.objects());
+    ObservedContents contents = namespace.storage().contents();
+    if (namespace.hasExpirations() || contents.recordsWithoutTtl().known().isEmpty()) {
+      return true;
+    }
+    double records = value(namespace.objects());
+    double uncounted = Math.abs(records - value(contents.recordsWithoutTtl()));
+    if (contents.histogramWithoutTtls() == 0 || contents.evictions() > 0) {
+      return uncounted > 0;
+    }
+    // A cycle that finds nothing to evict does not count either (8.1.2, nsup.c).
+    if (namespace.storage().hasReachedEvictionThreshold()) {
+      uncounted = Math.min(uncounted, Math.abs(records - (double) contents.histogramWithoutTtls()));
+    }
+    return uncounted > records * MAX_UNCOUNTED;
   }
 
   private NodeCapacity node(Server server) {
@@ -188,9 +207,8 @@ final class Measurement {
     if (limits.medium() == NamespaceLimits.Medium.MEMORY) {
       return new NodeStorage(limits, overhead, 0, 0);
     }
-    // A cold start does not load the partitions that the node has given to new nodes.
     double peakShare =
-        namespace.share() * status(name).map(NamespaceStatus::peakOccupiedBytes).orElse(0L);
+        status(name).map(one -> one.diskPeak().loadableBytes(namespace.share())).orElse(0.0);
     double peak = Math.max((double) usage.occupiedBytes(), peakShare);
     double room =
         Math.max(

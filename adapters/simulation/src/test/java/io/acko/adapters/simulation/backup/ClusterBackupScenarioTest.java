@@ -65,6 +65,7 @@ class ClusterBackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void endedBootstrapIsIdleAndSurvivesTheLossOfItsRecords() {
     recreateWithBootstrap();
     awaitRestored();
@@ -78,6 +79,7 @@ class ClusterBackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void recordsOfAnEarlyClientNeedOverwrite() {
     failOnRecordOfEarlyClient();
 
