@@ -96,8 +96,10 @@ public final class MigrationAgent {
           # Nothing would end a hold that no agent has confirmed by stopping the threads.
           before=$request
           trap 'send "$before"; exit' TERM
+          # An earlier hold may be about to end. The agent renews it when it corrects another request.
+          if ((threads == 0 && request == hold)); then request=$fastest && send "$request"; fi
           while ((threads > 0 || request != hold)); do
-            ((request == hold)) || send "$hold"
+            ((request == hold || (request == fastest && threads == 0))) || send "$hold"
             read -r -t 0.1 <&3
             read_request || sleep 0.1
           done
@@ -189,6 +191,7 @@ public final class MigrationAgent {
         if ((request == restore)); then
           finish "that was requested"
         elif [[ $active == "$hold" ]]; then
+          if [[ ! $away ]] && ((request != hold)); then since=$clock; fi
           # A delayed request for speed must not end a hold.
           ((request == hold)) || { request=$hold && send "$hold"; } && watch_hold
         elif [[ $active == "$request" ]]; then

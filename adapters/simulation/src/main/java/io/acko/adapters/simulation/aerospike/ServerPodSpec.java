@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,13 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   private String build() {
     Matcher version = VERSION.matcher(server().flatMap(one -> one.text("image")).orElse(""));
     return version.find() ? version.group() : ServerStartParameters.MEASURED_BUILD;
+  }
+
+  /** Pods from ACKO or from an older pod template have neither the agent nor its preStop hook. */
+  boolean hasMigrationAgent() {
+    return server().stream()
+        .flatMap(container -> container.list("env").maps().stream())
+        .anyMatch(variable -> variable.text("name").equals(Optional.of(MigrationAgent.VARIABLE)));
   }
 
   private Optional<JsonObject> server() {

@@ -18,6 +18,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
+import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
 import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -49,6 +50,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final ObjectStore store;
   private final RandomStream random;
   private final Mesh mesh;
+  private final ProjectedFiles files;
   private final TreeMap<String, Running> running = new TreeMap<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
@@ -68,6 +70,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.store = store;
     this.random = engine.seed().stream("fabric");
     this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
+    this.files = new ProjectedFiles(engine);
+    store.listen(files);
     store.listen(this);
   }
 
@@ -206,7 +210,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         mesh.wipe(pod.uid().text());
       }
     } else if (pod.terminating()) {
-      engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
+      if (!change.before().terminating()) {
+        terminate(pod);
+      }
     } else if (!running.containsKey(pod.uid().text())) {
       start(pod);
     }
@@ -233,6 +239,24 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       running.put(pod.uid().text(), new Running(pod.key(), server, handler));
+      if (new ServerPodSpec(store, pod).hasMigrationAgent()) {
+        server.onReconfigured(
+            new SimulatedMigrationAgent(mesh, server, time -> files.migrationHold(pod, time))
+                ::wake);
+      }
+    }
+  }
+
+  private void terminate(StoredObject pod) {
+    Runnable sigterm =
+        () -> engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
+    Running process = running.get(pod.uid().text());
+    if (process != null
+        && new ServerPodSpec(store, pod).hasMigrationAgent()
+        && files.migrationHold(pod, engine.now()).isPositive()) {
+      new PreStopHook(engine, mesh(), process.server()).run(sigterm);
+    } else {
+      sigterm.run();
     }
   }
 

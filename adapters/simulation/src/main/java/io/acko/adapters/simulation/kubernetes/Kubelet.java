@@ -3,10 +3,13 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +36,7 @@ final class Kubelet implements StoreChange.Listener {
   private final RandomStream random;
   private final Scheduler scheduler;
   private final InitContainers initContainers;
+  private final ProjectedFiles files;
   private final Set<String> begun = new TreeSet<>();
   private final Set<String> ending = new TreeSet<>();
 
@@ -52,6 +56,7 @@ final class Kubelet implements StoreChange.Listener {
     this.engine = engine;
     this.store = store;
     this.initContainers = new InitContainers(store);
+    this.files = new ProjectedFiles(engine);
     this.random = engine.seed().stream("kubelet");
   }
 
@@ -81,6 +86,7 @@ final class Kubelet implements StoreChange.Listener {
 
   @Override
   public void changed(StoreChange change) {
+    files.changed(change);
     if (!change.isOf(Kinds.POD)) {
       return;
     }
@@ -133,7 +139,8 @@ final class Kubelet implements StoreChange.Listener {
       start(seen, FIRST_CRASH_WAIT);
       return;
     }
-    boolean due = PodFiles.of(store, pod.get()).text(StartupFiles.REFILL_DUE).isPresent();
+    boolean due =
+        files.configMapEntry(pod.get(), StartupFiles.REFILL_DUE, engine.now()).isPresent();
     run.poll(container.get(), due, engine.now())
         .ifPresentOrElse(
             report -> {
@@ -327,6 +334,9 @@ final class Kubelet implements StoreChange.Listener {
           pod.pod().running() ? Duration.ofSeconds(Math.max(1, grace)) : Duration.ofSeconds(1);
       Duration least =
           most.compareTo(Duration.ofSeconds(1)) > 0 ? FASTEST_END : Duration.ofMillis(50);
+      if (files.migrationHold(pod, engine.now()).isPositive()) {
+        least = Collections.min(List.of(most, least.plus(MigrationAgent.HOOK_TIMEOUT)));
+      }
       update(pod, state -> state.probed(false, isGated(pod), engine.now()));
       engine.after(
           random.between(least, most),

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.aerospike.data.BulkRecords;
 import io.acko.adapters.simulation.aerospike.data.NodeId;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
@@ -11,13 +12,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Checks that a change for which the servers have room finishes without a person, and that another
  * one finishes once its advice is followed. It judges by the true placement and number of the
- * records, and shares no code with the operator's forecast.
+ * records, and shares no code with the operator's forecast. Migrations may be held only if room is
+ * tight and the spec allows it.
  */
-public final class FittingChangeOracle implements Oracle {
+public final class FittingChangeOracle implements Oracle, MeshListener {
   /** The reasons with which a change waits for room. */
   public static final List<Reason> WAITS =
       List.of(Reason.INSUFFICIENT_CAPACITY, Reason.CAPACITY_THRESHOLD, Reason.SPEC_WOULD_LOSE_DATA);
@@ -34,9 +37,11 @@ public final class FittingChangeOracle implements Oracle {
   private static final double TIGHT = 0.75;
 
   private final Mesh mesh;
+  private final BooleanSupplier allowsHolds;
   private final NoFalseAlarmOracle alarms;
   private final OracleViolations violations;
   private boolean fits;
+  private boolean tightDuringChange;
   private Optional<Sizing> applied = Optional.empty();
 
   /** The usage of the fullest node and its limit, both in percent. */
@@ -50,7 +55,12 @@ public final class FittingChangeOracle implements Oracle {
     }
   }
 
-  public FittingChangeOracle(Mesh mesh, NoFalseAlarmOracle alarms, OracleViolations violations) {
+  public FittingChangeOracle(
+      Mesh mesh,
+      BooleanSupplier allowsHolds,
+      NoFalseAlarmOracle alarms,
+      OracleViolations violations) {
+    this.allowsHolds = allowsHolds;
     this.mesh = mesh;
     this.alarms = alarms;
     this.violations = violations;
@@ -59,22 +69,41 @@ public final class FittingChangeOracle implements Oracle {
   /** Notes the sizing of the spec, and allows the warnings that it gives cause for. */
   public void applied(Sizing sizing) {
     applied = Optional.of(sizing);
-    BulkRecords bulk = mesh.bulk();
-    double share = Math.min(1, sizing.replicas() / (sizing.pods() - 1.0));
-    double records = share * BulkRecords.PARTITIONS * (bulk.live() + bulk.dead());
-    if (levels(sizing, records, bulk.hasTtls()).stream()
-        .anyMatch(level -> level.limit > 0 && level.used >= TIGHT * level.limit)) {
+    // Until the servers have counted their records, any of them may have a TTL.
+    tightDuringChange |= isTight(sizing, /* evicts= */ true);
+    if (isTight(sizing, mesh.bulk().hasTtls())) {
       WARNINGS.forEach(reason -> alarms.expect(reason.text()));
       alarms.expect("CapacityLow");
     }
-    if (bulk.dead() > 0) {
+    if (mesh.bulk().dead() > 0) {
       alarms.expect(Reason.RECORDS_EVICTED.text());
+    }
+  }
+
+  private boolean isTight(Sizing sizing, boolean evicts) {
+    BulkRecords bulk = mesh.bulk();
+    double share = Math.min(1, sizing.replicas() / (sizing.pods() - 1.0));
+    double records = share * BulkRecords.PARTITIONS * (bulk.live() + bulk.dead());
+    return levels(sizing, records, evicts).stream()
+        .anyMatch(level -> level.limit > 0 && level.used >= TIGHT * level.limit);
+  }
+
+  @Override
+  public void reconfigured(Server server, String parameter) {
+    if (!server.holdsMigrations()) {
+      return;
+    }
+    if (!allowsHolds.getAsBoolean()) {
+      violations.report(this, "node " + server + " holds migrations, which the spec forbids");
+    } else if (!tightDuringChange) {
+      violations.report(this, "node " + server + " holds migrations although the copy fits");
     }
   }
 
   /** Judges a change of a stable cluster before it is made. */
   public void begin(Sizing before, Sizing after, boolean restarts) {
     fits = fits(before, after, restarts ? 1 : 0);
+    tightDuringChange = isTight(before, /* evicts= */ true);
     if (!fits) {
       WAITS.forEach(reason -> alarms.expect(reason.text()));
       WAIT_EVENTS.forEach(alarms::expect);
@@ -128,13 +157,15 @@ public final class FittingChangeOracle implements Oracle {
     if (mesh.running().getFirst().evictionCutoff("test") > 0) {
       return false;
     }
+    boolean held = podsAway == 1 && allowsHolds.getAsBoolean();
     for (int first = 0; first < staying.size(); first++) {
       List<NodeId> others = new ArrayList<>(staying);
       Collections.rotate(others, first);
       others.subList(0, podsAway).clear();
-      double records = fullest(others, after) * perPartition;
-      if (!hasRoom(levels(before, records, evicts), present)
-          || !hasRoom(levels(after, records, evicts), present)) {
+      double copied = fullest(others, after) * perPartition;
+      double records = held ? fullest(staying, after) * perPartition : copied;
+      if (!hasRoom(levels(before, records, copied, evicts), present)
+          || !hasRoom(levels(after, records, copied, evicts), present)) {
         return false;
       }
     }
@@ -175,6 +206,12 @@ public final class FittingChangeOracle implements Oracle {
   }
 
   private List<Level> levels(Sizing sizing, double records, boolean evicts) {
+    return levels(sizing, records, records, evicts);
+  }
+
+  /** The end of a hold may stop writes, but must not evict. */
+  private List<Level> levels(
+      Sizing sizing, double records, double recordsAfterHold, boolean evicts) {
     double percentPerRecord =
         100.0 * mesh.running().getFirst().recordBytes() / sizing.get(Setting.STORAGE_BYTES);
     double data = records * percentPerRecord;
@@ -184,13 +221,17 @@ public final class FittingChangeOracle implements Oracle {
             .max()
             .orElse(0);
     long budget = sizing.get(Setting.INDEX_BUDGET_BYTES);
-    double indexes = budget == 0 ? 0 : 100 * records * StorageUsage.INDEX_ENTRY_BYTES / budget;
+    double indexPercentPerRecord =
+        budget == 0 ? 0 : 100.0 * StorageUsage.INDEX_ENTRY_BYTES / budget;
 
     return List.of(
         new Level(data, sizing.get(Setting.STOP_WRITES_PERCENT)),
         new Level(data + dead * percentPerRecord, 100 - sizing.get(Setting.AVAILABLE_PERCENT)),
-        new Level(indexes, 100),
-        new Level(data, evicts ? sizing.get(Setting.EVICT_PERCENT) : 0),
-        new Level(indexes, evicts ? sizing.get(Setting.EVICT_INDEXES_PERCENT) : 0));
+        new Level(records * indexPercentPerRecord, 100),
+        new Level(
+            recordsAfterHold * percentPerRecord, evicts ? sizing.get(Setting.EVICT_PERCENT) : 0),
+        new Level(
+            recordsAfterHold * indexPercentPerRecord,
+            evicts ? sizing.get(Setting.EVICT_INDEXES_PERCENT) : 0));
   }
 }

@@ -1,10 +1,12 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.conf.KeyValues;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +38,7 @@ public final class RuntimeConfigOracle implements Oracle {
             config.text("service", FILES),
             server.flatMap(one -> one.settings().service().get(FILES)));
         requireLogLevels(pod, config.list("logging").maps());
+        server.ifPresent(one -> requireMigrationSettings(pod, one, config));
         for (JsonObject namespace : config.list("namespaces").maps()) {
           require(
               pod,
@@ -45,6 +48,27 @@ public final class RuntimeConfigOracle implements Oracle {
                   .flatMap(settings -> settings.get(COPIES)));
         }
       }
+    }
+  }
+
+  private void requireMigrationSettings(StoredObject pod, Server server, JsonObject config) {
+    KeyValues service = server.settings().service();
+    require(
+        pod,
+        config.text("service", MigrationRequest.THREADS).or(() -> Optional.of("1")),
+        service.get(MigrationRequest.THREADS));
+    require(
+        pod,
+        config.text("service", MigrationRequest.INCOMING).or(() -> Optional.of("4")),
+        service.get(MigrationRequest.INCOMING));
+    for (JsonObject namespace : config.list("namespaces").maps()) {
+      require(
+          pod,
+          namespace.text(MigrationRequest.SLEEP).or(() -> Optional.of("1")),
+          server
+              .settings()
+              .namespace(namespace.text("name").orElse(""))
+              .flatMap(settings -> settings.get(MigrationRequest.SLEEP)));
     }
   }
 

@@ -9,19 +9,26 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
  * Checks that planned changes make no server stop writes or evict records.
  *
  * <p>Only a cluster that is full already may give up its service to get room. The run must
- * therefore start below all limits, and have no faults and no consent to a loss.
+ * therefore start below all limits, and have no faults and no consent to a loss. The copying after
+ * a hold that reached its deadline or met a second failure may stop writes, but not evict.
  */
 public final class ServiceRemainsOracle implements Oracle, MeshListener {
   private final Mesh mesh;
+  private final TemporarySettingsOracle holds;
   private final OracleViolations violations;
 
-  public ServiceRemainsOracle(Mesh mesh, OracleViolations violations) {
+  public ServiceRemainsOracle(
+      Mesh mesh, TemporarySettingsOracle holds, OracleViolations violations) {
+    this.holds = holds;
     this.mesh = mesh;
     this.violations = violations;
   }
 
   @Override
   public void full(Server server, StorageUsage usage) {
+    if (holds.wasHoldCutShort()) {
+      return;
+    }
     violations.report(
         this,
         "node %s stops writes at %d%% of its storage and %d%% of its index budget"

@@ -64,7 +64,7 @@ final class DeletesWorkload {
   private void run(HistoryLoad load) {
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
     apply(create(load));
-    engine.runUntil(this::isRestarting, MAX_RECOVERY_TIME);
+    engine.runUntil(env.user()::seesDisruption, MAX_RECOVERY_TIME);
     scheduler.plan("restarts", random.happens(0.15) ? 1 : 0, this::drawn, this::execute);
     specChanges.plan(!concurrent && random.happens(0.3) ? 1 : 0, length);
     TopologyChanges topology =
@@ -84,18 +84,15 @@ final class DeletesWorkload {
         .preflight(scheduler.flag("cluster", "preflight", random.happens(0.2)));
     env.kubernetes().setPodBehavior(new DurabilityWorkload.BadImageCrashes());
 
-    cluster.create(load);
+    if (cluster.chooseHalfFull(0.2)) {
+      cluster.createHalfFull(load);
+    } else {
+      cluster.create(load);
+    }
     if (onePod) {
       return Change.REFILL_ONE_POD;
     }
     return keep ? Change.REFILL_OPERATION : Change.CHANGE_POD_SPEC;
-  }
-
-  private boolean isRestarting() {
-    return env.user()
-        .cluster()
-        .flatMap(cluster -> cluster.clusterStatus().operatorState().journal().current())
-        .isPresent();
   }
 
   private void runWithFaults(RandomSpecChanges specChanges) {

@@ -38,6 +38,7 @@ import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
+import io.acko.adapters.simulation.oracle.TemporarySettingsOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.VolumeSizeOracle;
 import io.acko.adapters.simulation.oracle.WipeOracle;
@@ -56,6 +57,7 @@ final class OracleSet {
   private final NoFalseAlarmOracle alarms;
   private final WriteBudgetOracle writeBudget;
   private final ExemptionOracle exemptions;
+  private final TemporarySettingsOracle temporarySettings;
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
@@ -73,6 +75,7 @@ final class OracleSet {
     revert = new RevertOracle(violations);
     alarms = new NoFalseAlarmOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
+    temporarySettings = add(env, new TemporarySettingsOracle(env.aerospike().mesh(), violations));
     exemptions = add(env, new ExemptionOracle(engine, violations));
     List<Oracle> oracles =
         ofCluster ? createOracles(env) : List.of(new NoExceptionOracle(violations));
@@ -167,9 +170,10 @@ final class OracleSet {
 
   /** Adds the oracles for planned changes of a cluster with bulk records. */
   FittingChangeOracle checkCapacity(SimulationEnvironment env) {
-    add(env, new ServiceRemainsOracle(env.aerospike().mesh(), violations));
+    add(env, new ServiceRemainsOracle(env.aerospike().mesh(), temporarySettings, violations));
     FittingChangeOracle fitting =
-        new FittingChangeOracle(env.aerospike().mesh(), alarms, violations);
+        new FittingChangeOracle(
+            env.aerospike().mesh(), env.user().spec()::allowsHolds, alarms, violations);
     convergence.allowRefusedDrainsWhile(fitting::lacksRoomForDrain);
     return add(env, fitting);
   }

@@ -8,9 +8,11 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.oracle.Sizing;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
 /** Draws the limits of a cluster, and records that fill it up to them. */
@@ -22,6 +24,7 @@ final class ProductionCluster {
   /** Leaves room on the PVCs for every larger file. */
   private static final int PVC_FACTOR = 25;
 
+  private static final Duration POD_START = Duration.ofMinutes(5);
   private static final Duration FIRST_EXPIRATION = Duration.ofDays(7);
   private static final Duration EARLIER_CUTOFF = FIRST_EXPIRATION.plusDays(1);
 
@@ -30,6 +33,7 @@ final class ProductionCluster {
   private final int fillPercent;
   private final int ttlPercent;
   private final int recordBytes;
+  private final Duration coldStart;
 
   ProductionCluster(SimulationEnvironment env) {
     this.env = env;
@@ -37,10 +41,18 @@ final class ProductionCluster {
     fillPercent = number("fill percent", between(5, STOP_WRITES_PERCENT - 2), 5);
     ttlPercent = number("ttl percent", sometimes(0.75, between(10, 100)), 100);
     recordBytes = number("record bytes", between(256, 2048), 1024);
+    coldStart =
+        env.faultScheduler()
+            .time(
+                "cluster",
+                "cold start",
+                duration(env.engine().seed().stream("cold-start")),
+                Duration.ofSeconds(40));
   }
 
   /** Draws the first spec, in which no limit is reached. */
   Sizing choose() {
+    chooseMigrations();
     env.user()
         .spec()
         .pvcs(flag("pvcs", 0.6))
@@ -66,6 +78,25 @@ final class ProductionCluster {
             Setting.EVICT_INDEXES_PERCENT, number("evict indexes percent", evictIndexesPercent, 0));
   }
 
+  private void chooseMigrations() {
+    RandomStream choices = env.engine().seed().stream("migrations");
+    SpecBuilder spec = env.user().spec();
+    if (env.faultScheduler().flag("cluster", "forbids holds", choices.happens(0.25))) {
+      spec.maxMigrationHold(Duration.ZERO);
+    } else if (coldStart.compareTo(POD_START) > 0) {
+      // The operator cannot expect so long a cold start from the amount of data.
+      spec.maxMigrationHold(coldStart.plus(POD_START));
+    }
+    List<String> speeds = List.of("Auto", "Fast", "Unchanged");
+    spec.migrationSpeed(
+        env.faultScheduler()
+            .text(
+                "cluster", "migration speed", speeds.get(choices.nextInt(speeds.size())), "Auto"));
+    if (env.faultScheduler().flag("cluster", "own speed", choices.happens(0.15))) {
+      spec.serviceParameter(MigrationRequest.THREADS, 2);
+    }
+  }
+
   /** Returns the index budget of which the fullest node uses this percentage at first. */
   long budgetUsedTo(int percent) {
     return recordsIn(fillPercent) * StorageUsage.INDEX_ENTRY_BYTES * 100 / percent;
@@ -75,9 +106,7 @@ final class ProductionCluster {
   void fill(HistoryLoad load) {
     boolean hasEvicted = flag("earlier eviction", 0.2) && ttlPercent > 0;
     int deadPercent = number("dead percent", between(0, Math.min(fillPercent / 2, 20)), 0);
-    Duration coldStart =
-        env.faultScheduler()
-            .time("cluster", "cold start", duration(random), Duration.ofSeconds(40));
+
     if (hasEvicted) {
       env.aerospike()
           .info(

@@ -27,6 +27,9 @@ final class RandomCluster {
   /** So many that the records which the client adds later hardly change the usage. */
   private static final int EVICTABLE_RECORDS = 1_200;
 
+  /** Two of three nodes would use 75 %, and stop writes. */
+  private static final int HALF_FULL_PERCENT = 50;
+
   private final SimulationEnvironment env;
   private final FaultScheduler scheduler;
   private final RandomStream random;
@@ -119,6 +122,23 @@ final class RandomCluster {
           scheduler.number("cluster", "used percent", 6 + random.nextInt(5), 10),
           load.client().acknowledged());
     }
+  }
+
+  /** Like {@link #create(HistoryLoad)}, with three nodes that can restart only under a hold. */
+  void createHalfFull(HistoryLoad load) {
+    spec.size(3).replicationFactor(2).gracePeriodSeconds(10);
+    if (flag("short holds", 0.5)) {
+      spec.maxMigrationHold(Duration.ofMinutes(1));
+    }
+    create(load, /* evictionProbability= */ 0);
+    load.addEvictable(EVICTABLE_RECORDS);
+    fillTo(HALF_FULL_PERCENT, load.client().acknowledged());
+  }
+
+  /** Draws whether the run uses {@link #createHalfFull}. */
+  boolean chooseHalfFull(double probability) {
+    return scheduler.flag(
+        "cluster", "half full", env.engine().seed().stream("half-full").happens(probability));
   }
 
   /** Leaves the cutoff of an eviction that took the records with less than a day to live. */

@@ -12,6 +12,7 @@ import io.acko.adapters.simulation.operator.OperatorListener;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import java.util.List;
@@ -70,6 +71,13 @@ final class RunCoverage
       count("refills");
     } else if (server.namespaces().stream().anyMatch(one -> one.objects().all() > 0)) {
       count("cold starts with records");
+    }
+  }
+
+  @Override
+  public void reconfigured(Server server, String parameter) {
+    if (parameter.equals(MigrationRequest.THREADS) && server.holdsMigrations()) {
+      count("migration holds");
     }
   }
 

@@ -215,4 +215,11 @@ public final class SimulatedUser {
       throw new IllegalStateException("the scenario's write was rejected: " + response);
     }
   }
+
+  /** Returns whether the status records an open disruption. */
+  boolean seesDisruption() {
+    return cluster()
+        .flatMap(found -> found.clusterStatus().operatorState().journal().current())
+        .isPresent();
+  }
 }

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,9 @@ public final class SpecBuilder {
   private boolean hibernated;
   private Optional<String> replaceLostPodsAfter = Optional.empty();
   private boolean localPvcs;
+  private Optional<Duration> maxMigrationHold = Optional.empty();
+  private Optional<String> migrationSpeed = Optional.empty();
+  private JsonObject serviceParameters = JsonObject.EMPTY;
   private boolean retainPvcs;
   private boolean unschedulable;
   private int rackInEmptyZone;
@@ -404,6 +408,8 @@ public final class SpecBuilder {
                     "canary",
                     canary ? Optional.of(JsonValue.of(true)) : Optional.<JsonValue>empty())
                 .putText("replaceLostPodsAfter", replaceLostPodsAfter)
+                .putText("maxMigrationHold", maxMigrationHold.map(time -> time.toSeconds() + "s"))
+                .putText("migrationSpeed", migrationSpeed)
                 .putText(
                     "onPlannedRestart",
                     Optional.of("Refill").filter(_ -> refill && !hasOneReplica()))
@@ -480,7 +486,8 @@ public final class SpecBuilder {
                 JsonObject.build()
                     .putText("cluster-name", clusterName)
                     .put("proto-fd-max", protoFdMax)
-                    .build())
+                    .build()
+                    .overlaidBy(serviceParameters))
             .putUnlessEmpty("logging", logging())
             .put("network", network())
             .put("namespaces", namespaceList(".dat"))
@@ -559,6 +566,27 @@ public final class SpecBuilder {
   public SpecBuilder replaceLostPods(String after, boolean local) {
     replaceLostPodsAfter = Optional.of(after);
     localPvcs = local;
+    return this;
+  }
+
+  /** Sets the deadline of a hold of migrations; zero forbids holds. */
+  public SpecBuilder maxMigrationHold(Duration deadline) {
+    maxMigrationHold = Optional.of(deadline);
+    return this;
+  }
+
+  boolean allowsHolds() {
+    return !maxMigrationHold.equals(Optional.of(Duration.ZERO));
+  }
+
+  SpecBuilder migrationSpeed(String speed) {
+    migrationSpeed = Optional.of(speed);
+    return this;
+  }
+
+  /** Sets a parameter of the {@code service} section. */
+  SpecBuilder serviceParameter(String name, int value) {
+    serviceParameters = serviceParameters.with(name, JsonValue.of(value));
     return this;
   }
 }

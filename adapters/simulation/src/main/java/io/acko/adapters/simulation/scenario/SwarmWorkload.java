@@ -52,6 +52,9 @@ final class SwarmWorkload {
       env.user().spec().enterprise(scheduler.flag("cluster", "enterprise", random.happens(0.3)));
       engine.after(within(random, "operator", "starts after"), env.operator()::start);
       engine.after(within(random, "user", "begins after"), env.user()::applySpec);
+    } else if (cluster.chooseHalfFull(0.1)) {
+      cluster.createHalfFull(load);
+      new HoldFaults(env).begin();
     } else {
       cluster.create(load);
     }

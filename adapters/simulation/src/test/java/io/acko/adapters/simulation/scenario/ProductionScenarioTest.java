@@ -17,6 +17,7 @@ class ProductionScenarioTest {
       textBlock =
           """
           UPGRADE            | 0 | pvcs=true,fill percent=55
+          UPGRADE            | 0 | pvcs=true,fill percent=55,forbids holds=true
           SCALE_DOWN         | 0 | index percent=73
           REPLICAS           | 0 | index percent=73,dynamic config=true
           UPGRADE            | 0 | pvcs=true,size=2,fill percent=50,earlier eviction=true,dead percent=24

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
 import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -16,6 +20,8 @@ import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Refill;
@@ -342,6 +348,52 @@ class RefillScenarioTest {
 
       assertThat(run.resurrected()).as(patch).isZero();
     }
+  }
+
+  /** Two nodes are too few for a refill, so each pod needs the command to keep its records. */
+  @Test
+  @Tag("full")
+  void lastPodGetsItsCommandAfterRefillDueHasLeftTheConfigMap() {
+    Run run = new Run().apply("{\"size\": 2}");
+    ObjectStore store = run.env.kubernetes().store();
+    ObjectKey configMap = pod(PEER).sibling(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
+    SimulationEngine.Condition due =
+        () -> store.get(configMap).orElseThrow().body().map("data").has(StartupFiles.REFILL_DUE);
+    run.patch(UPGRADE);
+    assertThat(
+            run.env
+                .engine()
+                .runUntil(
+                    () -> store.get(pod(PEER)).filter(StoredObject::terminating).isPresent(),
+                    TIMEOUT))
+        .isTrue();
+    run.env.operator().stop();
+    assertThat(
+            run.env
+                .engine()
+                .runUntil(
+                    () ->
+                        store
+                            .get(pod(PEER))
+                            .filter(pod -> !pod.terminating() && !pod.pod().node().isEmpty())
+                            .isPresent(),
+                    TIMEOUT))
+        .isTrue();
+    assertThat(due.holds()).isTrue();
+
+    run.env
+        .kubernetes()
+        .api()
+        .add(
+            (_, key) ->
+                key.equals(pod(PEER)) && due.holds()
+                    ? Optional.of(ApiFault.conflict())
+                    : Optional.empty());
+    run.env.operator().start();
+    run.env.engine().run(ProjectedFiles.SYNC_PERIOD.dividedBy(2));
+
+    assertThat(due.holds()).isFalse();
+    assertThat(store.get(pod(PEER)).orElseThrow().pod().running()).isTrue();
   }
 
   private static void stopOperator(Run run, Duration outage) {

@@ -24,9 +24,12 @@ public record MigrationRate(long microsPerPartition, long microsPerRecord) {
     return new MigrationRate(0, 0);
   }
 
-  long micros(int records, long sleepMillis) {
-    return microsPerPartition == 0
-        ? 0
-        : microsPerPartition + records * (microsPerRecord + 1_000 * sleepMillis);
+  /** Threads slow each other down: four were about three times as fast as one. */
+  long micros(int records, long sleepMillis, int busyThreads) {
+    if (microsPerPartition == 0) {
+      return 0;
+    }
+    long alone = microsPerPartition + records * (microsPerRecord + 1_000 * sleepMillis);
+    return alone + alone * (busyThreads - 1) / 9;
   }
 }

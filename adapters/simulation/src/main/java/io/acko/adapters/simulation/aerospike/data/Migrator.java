@@ -127,7 +127,7 @@ public final class Migrator {
     Sender sender = handler(migration.from().node().id());
     long sleep = migration.from().node().setting(migration.from().namespace(), "migrate-sleep");
     int records = migration.partition().copyOf(migration.from()).size();
-    long micros = pace.micros(records, sleep) + sender.carriedMicros;
+    long micros = pace.micros(records, sleep, sender.sending) + sender.carriedMicros;
     sender.carriedMicros = micros % MICROS;
     return micros / MICROS;
   }

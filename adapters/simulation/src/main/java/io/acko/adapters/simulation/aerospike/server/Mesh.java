@@ -134,9 +134,7 @@ public final class Mesh {
    */
   public boolean hasJoined(Server server) {
     ClusterView view = server.clusterView();
-    if (!server.isOpen()
-        || !view.migrateAllowed()
-        || server.namespaces().stream().anyMatch(one -> one.counters().remaining() > 0)) {
+    if (!server.isOpen() || !view.migrateAllowed() || server.hasMigrationsLeft()) {
       return false;
     }
     long others =
@@ -215,6 +213,8 @@ public final class Mesh {
 
   /** Called when a parameter that affects other nodes changes. */
   public void settingChanged(Server server, String parameter) {
+    server.reconfigured();
+    notifyListeners(listener -> listener.reconfigured(server, parameter));
     switch (parameter) {
       case "migrate-threads" ->
           server

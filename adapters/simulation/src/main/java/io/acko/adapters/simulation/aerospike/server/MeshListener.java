@@ -25,4 +25,7 @@ public interface MeshListener {
 
   /** Called at each check that finds a namespace of the server too full for writes. */
   default void full(Server server, StorageUsage usage) {}
+
+  /** Called when a dynamic parameter has been set. */
+  default void reconfigured(Server server, String parameter) {}
 }

@@ -34,6 +34,7 @@ public final class Server implements MigrationNode {
   private List<String> stopWrites = List.of();
   private long recordBytes = StorageUsage.RECORD_BYTES;
   private int orphanStates;
+  private Runnable onReconfigured = () -> {};
   private Duration skew = Duration.ZERO;
 
   Server(ServerStartParameters order, SystemMetadata metadata, long started) {
@@ -79,6 +80,15 @@ public final class Server implements MigrationNode {
 
   public RuntimeSettings settings() {
     return settings;
+  }
+
+  /** Replaces the callback that runs when a dynamic parameter has been set. */
+  public void onReconfigured(Runnable callback) {
+    onReconfigured = callback;
+  }
+
+  void reconfigured() {
+    onReconfigured.run();
   }
 
   public long started() {
@@ -128,6 +138,16 @@ public final class Server implements MigrationNode {
         && clusterView.migrateAllowed()
         && namespaces.stream()
             .allMatch(data -> data.counters().remaining() + data.counters().signals() == 0);
+  }
+
+  /** Returns whether {@code migrate_partitions_remaining} is above 0. */
+  public boolean hasMigrationsLeft() {
+    return namespaces.stream().anyMatch(data -> data.counters().remaining() > 0);
+  }
+
+  /** Returns whether the server neither sends nor accepts partitions. */
+  public boolean holdsMigrations() {
+    return migrateThreads() == 0 && migrateMaxIncoming() == 0;
   }
 
   /** Returns whether the server is listening. */
@@ -275,7 +295,7 @@ public final class Server implements MigrationNode {
   }
 
   /** Returns whether one node is a seed of the other, or both are in the same discovery group. */
-  boolean isPeerOf(Server other) {
+  public boolean isPeerOf(Server other) {
     boolean sameGroup =
         startParameters.discoveryGroup().isPresent()
             && startParameters.discoveryGroup().equals(other.startParameters.discoveryGroup());

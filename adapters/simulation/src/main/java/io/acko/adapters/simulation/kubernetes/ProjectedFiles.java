@@ -1,0 +1,81 @@
+package io.acko.adapters.simulation.kubernetes;
+
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a pod reads in its ConfigMap and downward API volumes. It schedules no events: the content
+ * follows from the history of the objects.
+ */
+public final class ProjectedFiles implements StoreChange.Listener {
+  /** The kubelet's default {@code syncFrequency}. */
+  public static final Duration SYNC_PERIOD = Duration.ofMinutes(1);
+
+  private static final Duration ANNOTATION_DELAY = Duration.ofSeconds(1);
+
+  private final SimulationEngine engine;
+  private final Map<String, NavigableMap<Instant, JsonObject>> configMaps = new TreeMap<>();
+
+  /** By pod UID. The first entry is from the time at which the volumes were mounted. */
+  private final Map<String, NavigableMap<Instant, Optional<String>>> holdAnnotations =
+      new TreeMap<>();
+
+  public ProjectedFiles(SimulationEngine engine) {
+    this.engine = engine;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    StoredObject object = change.after();
+    if (change.isOf(ObjectKind.CONFIG_MAP.kind())) {
+      configMaps
+          .computeIfAbsent(object.key().toString(), _ -> new TreeMap<>())
+          .put(engine.now(), object.body().map("data"));
+    } else if (change.isOfDatabasePod() && !object.pod().node().isEmpty()) {
+      var history = holdAnnotations.computeIfAbsent(object.uid().text(), _ -> new TreeMap<>());
+      history.put(
+          history.isEmpty() ? engine.now() : engine.now().plus(ANNOTATION_DELAY),
+          object.annotation(ObjectNames.MIGRATION_HOLD));
+    }
+  }
+
+  /** Returns the deadline of a hold that the pod reads; zero for no hold. */
+  public Duration migrationHold(StoredObject pod, Instant time) {
+    return valueAt(holdAnnotations.get(pod.uid().text()), time)
+        .orElse(Optional.empty())
+        .or(() -> configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time))
+        .map(ObservedPod::parseHold)
+        .orElse(Duration.ZERO);
+  }
+
+  /** Returns an entry as it was at the pod's last sync, even if it has been removed since. */
+  Optional<String> configMapEntry(StoredObject pod, String key, Instant time) {
+    var history = holdAnnotations.get(pod.uid().text());
+    if (history == null) {
+      return Optional.empty();
+    }
+    long sinceMountMillis = Duration.between(history.firstKey(), time).toMillis();
+    Instant synced = time.minusMillis(sinceMountMillis % SYNC_PERIOD.toMillis());
+    return pod.spec().list("volumes").maps().stream()
+        .flatMap(volume -> volume.text("configMap", "name").stream())
+        .map(name -> pod.key().sibling(ObjectKind.CONFIG_MAP.kind(), name))
+        .flatMap(configMap -> valueAt(configMaps.get(configMap.toString()), synced).stream())
+        .flatMap(data -> data.text(key).stream())
+        .findFirst();
+  }
+
+  private static <T> Optional<T> valueAt(@Nullable NavigableMap<Instant, T> history, Instant time) {
+    return Optional.ofNullable(history).map(all -> all.floorEntry(time)).map(Map.Entry::getValue);
+  }
+}
