@@ -14,6 +14,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
+import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.ObservedCluster;
@@ -64,6 +65,8 @@ class RenderedScriptsTest {
           // These variables are meant to be empty.
           new Suppression("SC1007", "local line previous= cause= verbose="),
           new Suppression("SC1007", "silent= changed= migrating="),
+          new Suppression("SC1007", "value= request="),
+          new Suppression("SC1007", "active= clock="),
           // The inner shell expands its own arguments.
           new Suppression("SC2016", "timeout 2 bash -c"),
           // grep reads the error message, not file names.
@@ -89,8 +92,9 @@ class RenderedScriptsTest {
   void scriptsPassShellCheck() throws IOException, InterruptedException {
     RequiredPrograms.need("the pod and Job scripts ARE NOT CHECKED", "shellcheck");
     objects().forEach(object -> collectScripts("", object));
-    // The probes evaluate one script from an environment variable.
+    // The probes and the migration agent evaluate scripts from environment variables.
     scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
+    scripts.put("#!/usr/bin/env bash\n" + MigrationAgent.SCRIPT, "migrations");
     assertThat(scripts.values())
         .as("scripts of pods (7) and Jobs (9)")
         .hasSizeGreaterThanOrEqualTo(16);

@@ -36,6 +36,7 @@ import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.ResourceVersion;
@@ -85,6 +86,7 @@ public final class TestCluster {
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
     private Optional<ObservedRefill> refill = Optional.empty();
     private Optional<Instant> creationTime = Optional.empty();
+    private Optional<Duration> migrationHold = Optional.empty();
     private boolean gated;
     private boolean satisfied;
     private boolean gateOpen;
@@ -115,6 +117,7 @@ public final class TestCluster {
       copy.withAddresses = withAddresses;
       copy.volumes = volumes;
       copy.refill = refill;
+      copy.migrationHold = migrationHold;
       copy.creationTime = creationTime;
       copy.gated = gated;
       copy.satisfied = satisfied;
@@ -244,6 +247,22 @@ public final class TestCluster {
       return this;
     }
 
+    /** Adds the mount by which the operator recognizes the migration agent. */
+    public Pod withAgent() {
+      List<ObservedPod.Mount> all = new ArrayList<>(mounts.orElse(made.mounts()));
+      all.add(
+          new ObservedPod.Mount(
+              ObjectNames.MIGRATION_HOLD_DIRECTORY, ObjectNames.MIGRATION_HOLD_VOLUME, ""));
+      mounts = Optional.of(all);
+      return this;
+    }
+
+    /** Sets the annotation with the deadline of a hold. */
+    public Pod toldToHold(Duration deadline) {
+      migrationHold = Optional.of(deadline);
+      return this;
+    }
+
     public Pod unreachable() {
       responses = Optional.empty();
       return this;
@@ -292,6 +311,7 @@ public final class TestCluster {
                   false))
           .volumes(volumes)
           .refill(refill)
+          .migrationHold(migrationHold)
           .creationTime(creationTime)
           .build();
     }
@@ -431,6 +451,23 @@ public final class TestCluster {
 
   public List<String> podNames() {
     return List.copyOf(pods.keySet());
+  }
+
+  /** Gives all pods the migration agent. Otherwise they are like those of an older operator. */
+  public TestCluster withAgents() {
+    pods.values().forEach(Pod::withAgent);
+    return this;
+  }
+
+  public TestCluster toldToHold(Duration deadline) {
+    pods.values().forEach(pod -> pod.toldToHold(deadline));
+    return this;
+  }
+
+  /** Sets a value in the responses of all nodes that answer. */
+  public TestCluster reporting(String fact, String value) {
+    pods.values().forEach(pod -> pod.responses.ifPresent(facts -> facts.set(fact, value)));
+    return this;
   }
 
   public TestCluster without(String name) {

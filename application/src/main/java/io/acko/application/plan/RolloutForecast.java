@@ -12,11 +12,16 @@ import java.util.List;
  *     usage
  * @param waits what the operator would need a person for, once per reason
  * @param risks the evictions and rejected writes that follow from the steps
+ * @param holds the restarts during which migrations are held, in order
  */
 public record RolloutForecast(
-    Reading<List<Assessment>> steps, List<Problem> waits, List<ChangeRisk> risks) {
+    Reading<List<Assessment>> steps,
+    List<Problem> waits,
+    List<ChangeRisk> risks,
+    List<PlannedHold> holds) {
   public RolloutForecast {
     waits = List.copyOf(waits);
     risks = List.copyOf(risks);
+    holds = List.copyOf(holds);
   }
 }

@@ -44,7 +44,8 @@ public final class RolloutForecaster {
 
   /** Returns the forecast for a new cluster or a rejected spec, which affect no records. */
   public static RolloutForecast withoutSteps(ReconcileDecision next) {
-    return new RolloutForecast(new Reading.Known<>(List.of()), waits(next).toList(), List.of());
+    return new RolloutForecast(
+        new Reading.Known<>(List.of()), waits(next).toList(), List.of(), List.of());
   }
 
   /** Returns the forecast for a change from the stored spec. */
@@ -70,7 +71,8 @@ public final class RolloutForecaster {
     return new RolloutForecast(
         dependsOnUsage() ? usage.map(_ -> walk.steps()) : new Reading.Known<>(List.of()),
         firstOfEach(waits, Problem::reason),
-        firstOfEach(risks, risk -> List.of(risk.type(), risk.where())));
+        firstOfEach(risks, risk -> List.of(risk.type(), risk.where())),
+        walk.holds());
   }
 
   /** The operator may reach a node that this process does not, and then sees other figures. */
@@ -137,7 +139,7 @@ public final class RolloutForecaster {
     List<ChangeRisk> risks = new ArrayList<>();
     for (Usage breach : step.breaches()) {
       String where = "namespace " + breach.namespace();
-      String figure = step.situation() + ": it would " + breach.describe();
+      String figure = step.circumstances() + ": it would " + breach.describe();
       boolean isAllowedLimit =
           step.change() == Assessment.Change.LIMITS
               && context.dataLossOverride().covered().contains(breach.namespace());

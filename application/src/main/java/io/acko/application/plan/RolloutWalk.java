@@ -38,6 +38,7 @@ final class RolloutWalk {
   private final List<Assessment> steps = new ArrayList<>();
   private final List<Problem> waits = new ArrayList<>();
   private final List<ChangeRisk> downtime = new ArrayList<>();
+  private final List<PlannedHold> holds = new ArrayList<>();
   private Optional<ClusterCapacity> capacity;
 
   /** Without a capacity, only the checks that need none are run. */
@@ -72,6 +73,10 @@ final class RolloutWalk {
 
   List<Problem> waits() {
     return List.copyOf(waits);
+  }
+
+  List<PlannedHold> holds() {
+    return List.copyOf(holds);
   }
 
   List<ChangeRisk> downtime() {
@@ -203,6 +208,9 @@ final class RolloutWalk {
     List<Assessment> effects = new CapacityFacts(judged, capacity.get()).ofEffect();
     if (disruption.needsRoom()) {
       steps.addAll(effects);
+      if (judged.effect().returns() == Effect.Returns.AS_SPECIFIED) {
+        PlannedHold.of(judged, capacity.get()).ifPresent(holds::add);
+      }
     }
     capacity = Optional.of(effects.getLast().completed());
   }

@@ -111,11 +111,16 @@ public record Assessment(
         : String.join(", or ", remedies);
   }
 
+  /** Says when the forecast comes true, which under a hold needs more than the situation. */
+  public String circumstances() {
+    return isHeld() ? "if the hold of migrations ends " + situation : situation;
+  }
+
   /** Describes a breach with its outcome, the expected figure and the setting. */
   public String describe(Usage breach) {
     String outcome = breach.evicts() ? "evict records" : "stop writes";
     return "namespace %s would %s %s: it would %s"
-        .formatted(breach.namespace(), outcome, situation, breach.describe());
+        .formatted(breach.namespace(), outcome, circumstances(), breach.describe());
   }
 
   /** Describes a breach and what avoids it. */

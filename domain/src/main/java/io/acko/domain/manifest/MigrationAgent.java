@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 
 /**
@@ -37,7 +38,7 @@ public final class MigrationAgent {
   /** A higher speed ends after this time, unless the operator requests it again. */
   public static final Duration MAX_SPEED_TIME = Duration.ofMinutes(30);
 
-  static final String DIRECTORY = "/migration-hold";
+  static final String DIRECTORY = ObjectNames.MIGRATION_HOLD_DIRECTORY;
   static final String FILE = "seconds";
 
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.

@@ -134,6 +134,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** The volume with that annotation. Only pods with the migration agent have it. */
   public static final String MIGRATION_HOLD_VOLUME = "aerospike-migration-hold";
 
+  /** Where the server container mounts that volume. */
+  public static final String MIGRATION_HOLD_DIRECTORY = "/migration-hold";
+
   /** The init container that creates the server's directories on its volumes. */
   public static final String DIRECTORIES_CONTAINER = "aerospike-directories";
 

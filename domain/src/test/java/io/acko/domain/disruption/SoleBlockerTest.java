@@ -52,6 +52,18 @@ class SoleBlockerTest {
   }
 
   @Test
+  void restartWithoutRoomWaitsUntilEveryPodIsToldToHold() {
+    TestCluster cluster =
+        TestCluster.stable(3)
+            .withAgents()
+            .reporting("namespace/test/data_used_pct", "55")
+            .toldToHold(Duration.ofMinutes(5));
+    cluster.pod(OTHER).toldToHold(Duration.ZERO);
+
+    assertBlockedOnlyBy(SafetyCheck.HOLD_PREPARED, cluster, RESTART);
+  }
+
+  @Test
   void healthySingleNodeIsNotRepaired() {
     TestCluster cluster = TestCluster.stable(1);
     cluster.withSpec(TestCluster.changed(cluster.spec())).allowDataLoss("test");

@@ -152,7 +152,8 @@ class PodTemplateTest {
 
     assertThat(created(pod))
         .containsExactly("/opt/aerospike/smd", "/opt/aerospike/usr/udf/lua", "/opt/aerospike/data");
-    assertThat(mountPaths(pod)).containsExactly("/opt/aerospike", "/etc/aerospike", "/configmap");
+    assertThat(mountPaths(pod))
+        .containsExactly("/opt/aerospike", "/etc/aerospike", "/configmap", "/migration-hold");
   }
 
   /** The kubelet does not create a container whose subPathExpr has an undefined variable. */
@@ -195,7 +196,8 @@ class PodTemplateTest {
             "/var/log/aerospike",
             "/var/run/aerospike",
             "/etc/aerospike",
-            "/configmap");
+            "/configmap",
+            "/migration-hold");
   }
 
   private static ClusterSpec spec(String change) {

@@ -7,10 +7,12 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.admission.ValidatedSpec;
+import io.acko.domain.capacity.HoldSupport;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
@@ -46,13 +48,24 @@ class KnownRackBugsTest {
         .toList();
   }
 
-  /** A preStop hook would shorten the time that the server has to flush. */
+  /** The hook waits only for a hold, and a short grace period gets none. */
   @Test
   @Tag("F028")
-  void serverGetsWholeGracePeriodAndShortOneWarns() {
+  void hookLeavesTimeToFlushAndShortGracePeriodWarns() {
     JsonObject pod = templates(Clusters.spec(3)).getFirst().map("spec");
     JsonObject server = pod.list("containers").maps().getFirst();
-    assertThat(server.get("lifecycle")).isEmpty();
+    assertThat(server.map("lifecycle").map("preStop").map("exec").list("command").texts())
+        .endsWith("leave")
+        .noneMatch(word -> word.contains("sleep"));
+    JsonObject brief =
+        Doc.of(
+            "{podSpec: {terminationGracePeriodSeconds: %d}}"
+                .formatted(MigrationAgent.HOOK_TIMEOUT.toSeconds() + 2));
+    TestCluster hurried =
+        TestCluster.stable(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(brief)))
+            .withAgents();
+    assertThat(HoldSupport.of(hurried.observed(), hurried.podNames()))
+        .isEqualTo(HoldSupport.SHORT_GRACE_PERIOD);
     int grace =
         pod.get("terminationGracePeriodSeconds").flatMap(JsonValue::asInteger).orElseThrow();
     assertThat(grace).isGreaterThanOrEqualTo(30);

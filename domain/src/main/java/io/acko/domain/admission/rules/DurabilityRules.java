@@ -43,7 +43,13 @@ final class DurabilityRules {
               "spec.lifecycle.maxMigrationHold",
               "'{}' is not a duration of whole seconds",
               "use a value such as 30m, or 0s to forbid holds",
-              FieldCheck.ifText(text -> MigrationSettings.parseHold(text).isEmpty())));
+              FieldCheck.ifText(text -> MigrationSettings.parseHold(text).isEmpty())),
+          ValidationRule.error(
+              "migration-speed-unknown",
+              "spec.lifecycle.migrationSpeed",
+              "'{}' is not a migration speed",
+              "use Auto, Fast or Unchanged",
+              FieldCheck.ifNotOneOf(MigrationSettings.Speed.values())));
 
   private DurabilityRules() {}
 

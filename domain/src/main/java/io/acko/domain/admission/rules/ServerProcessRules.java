@@ -1,5 +1,6 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.spec.PodSettings;
@@ -7,6 +8,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks the server settings that suit a dedicated machine, but not a container. */
@@ -68,7 +70,14 @@ final class ServerProcessRules {
                   (rack, limit) ->
                       rack.input().cluster().size() > 1 && limit.canonical().equals("0"),
                   "migrate-threads",
-                  "migrate-max-num-incoming")));
+                  "migrate-max-num-incoming")),
+          ValidationRule.error(
+              "migrate-incoming-reserved",
+              SERVICE + MigrationRequest.INCOMING,
+              "{} is reserved for the operator's requests to change the speed of migrations",
+              "use a value below %d or above %d"
+                  .formatted(MigrationRequest.RESTORE.value(), MigrationRequest.FASTEST.value()),
+              service((_, limit) -> isReserved(limit), MigrationRequest.INCOMING)));
 
   private ServerProcessRules() {}
 
@@ -94,5 +103,10 @@ final class ServerProcessRules {
             .filter(one -> AddressKind.of(one.text(), pod.hostNetwork()) == AddressKind.PER_POD)
             .filter(one -> !one.text().contains("MY_"))
             .isPresent();
+  }
+
+  private static boolean isReserved(ConfigValue limit) {
+    return IntStream.rangeClosed(MigrationRequest.RESTORE.value(), MigrationRequest.FASTEST.value())
+        .anyMatch(value -> limit.canonical().equals(String.valueOf(value)));
   }
 }

@@ -19,7 +19,8 @@ final class VolumeMountRules {
   /** The paths that the operator mounts, by container. */
   private static final Map<String, Set<String>> RESERVED =
       Map.of(
-          ObjectNames.SERVER_CONTAINER, Set.of("/etc/aerospike"),
+          ObjectNames.SERVER_CONTAINER,
+              Set.of("/etc/aerospike", ObjectNames.MIGRATION_HOLD_DIRECTORY),
           ObjectNames.INIT_CONTAINER, Set.of("/etc/aerospike", "/configmap"));
 
   static final List<ValidationRule> ALL =

@@ -62,13 +62,18 @@ public final class CapacityFacts {
   /** Returns the forecasts for the time that the pods are away, and for their start. */
   public List<Assessment> ofRestart(List<String> pods) {
     Set<String> emptied = new TreeSet<>(RestartDataLoss.namespaces(context));
-    pods.stream()
-        .flatMap(pod -> RefillRequest.namespaces(context, pod))
-        .filter(name -> allowsRefill(pods, name) || context.dataLossOverride().covers(name))
-        .forEach(emptied::add);
+    emptied.addAll(refilled(pods));
     return List.of(
         cluster.whileAway(pods),
         cluster.starting(pods, node -> asSpecified(node).restarted(emptied)));
+  }
+
+  /** Returns the namespaces that a restart of the pods is expected to refill. */
+  public List<String> refilled(List<String> pods) {
+    return pods.stream()
+        .flatMap(pod -> RefillRequest.namespaces(context, pod))
+        .filter(name -> allowsRefill(pods, name) || context.dataLossOverride().covers(name))
+        .toList();
   }
 
   private List<Assessment> ofEviction(List<String> pods) {

@@ -39,12 +39,20 @@ public final class MigrationHold {
           ? current
           : context.spec().lifecycle().migrations().maxHold().orElse(current);
     }
+    return desired(context.observed(), measured.get());
+  }
+
+  /** Returns the same for a stable cluster with this capacity. */
+  public static Duration desired(ObservedCluster observed, ClusterCapacity cluster) {
+    if (cluster.holds() != HoldSupport.AVAILABLE) {
+      return Duration.ZERO;
+    }
     ClusterCapacity grown =
-        measured.get().grownBy(current.isZero() ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP);
+        cluster.grownBy(current(observed).isZero() ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP);
     boolean copyFits =
-        context.members().stream()
-            .allMatch(pod -> grown.whileAway(List.of(pod)).breaches().isEmpty());
-    return copyFits ? Duration.ZERO : deadline(context.observed(), measured.get());
+        grown.layout().nodes().stream()
+            .allMatch(node -> grown.whileAway(List.of(node.pod())).breaches().isEmpty());
+    return copyFits ? Duration.ZERO : deadline(observed, cluster);
   }
 
   /** Returns the deadline that a hold would have. The estimate doubles, so it rarely changes. */

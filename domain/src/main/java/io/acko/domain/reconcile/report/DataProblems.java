@@ -58,7 +58,10 @@ final class DataProblems {
     ObservedCluster observed = input.observed();
     Set<String> absent = input.operatorState().disruption().lostNodes().keySet();
     Duration deadline = MigrationHold.current(observed);
+    // The records of a removed pod fit, and the same reconcile ends the hold that its hook began.
+    boolean isRemoval = input.operatorState().journal().scaleDown().isPresent();
     if (absent.isEmpty()
+        || isRemoval
         || deadline.isZero()
         || observed.pods().stream()
             .noneMatch(

@@ -2,9 +2,11 @@ package io.acko.domain.policy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
@@ -564,5 +566,31 @@ class DynamicConfigPolicyTest {
     cluster.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
     runScenario(cluster, 4);
     assertThat(all).anyMatch(step -> step instanceof WriteStep.Delete);
+  }
+
+  @Test
+  void newMigrationSettingWaitsUntilTheTemporaryOnesHaveEnded() {
+    String threads = "set-config:context=service;migrate-threads=";
+    String incoming = "service/migrate-max-num-incoming";
+    TestCluster cluster =
+        world(true)
+            .withAgents()
+            .reporting(incoming, String.valueOf(MigrationRequest.FASTER.value()));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).has(threads, "4"));
+    cluster.withSpec(
+        ClusterSpec.read(
+            cluster
+                .spec()
+                .document()
+                .overlaidBy(Doc.of("{aerospikeConfig: {service: {migrate-threads: 4}}}"))));
+
+    runScenario(cluster, 6);
+    assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
+
+    cluster.reporting(incoming, "4").podNames().forEach(pod -> cluster.pod(pod).has(threads, "1"));
+    runScenario(cluster, 10);
+
+    assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(threads).equals("4"));
+    assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
   }
 }

@@ -10,6 +10,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -182,6 +183,27 @@ class RefillPolicyTest {
                             .orElseThrow()
                             .namespaces())
                     .isEmpty());
+  }
+
+  @Test
+  void refillUnderAHoldDoesNotWaitForMigrations() {
+    cluster
+        .withAgents()
+        .toldToHold(Duration.ofMinutes(5))
+        .reporting("namespace/test/storage-engine.stop-writes-used-pct", "4")
+        .reporting("namespace/test/data_used_pct", "3");
+    restart();
+    cluster.reconcile();
+
+    assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
+  }
+
+  @Test
+  void podWithAnOldCopyOfTheConfigMapGetsItsCommand() {
+    replace();
+
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.REFILL_DUE)).isEmpty();
+    assertThat(commands()).containsExactly(ObservedRefill.KEEP);
   }
 
   @Test

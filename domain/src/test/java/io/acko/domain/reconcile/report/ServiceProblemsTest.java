@@ -216,4 +216,17 @@ class ServiceProblemsTest {
     assertThat(cluster.status().trueCondition(ConditionType.CONFIG_APPLIED)).isEmpty();
     assertThat(cluster.status().trueCondition(ConditionType.READY)).isPresent();
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "164, 4", "161, 8"})
+  void temporaryMigrationSettingsAreNoDriftAndHideNone(int request, int threads) {
+    report(
+        "service/migrate-max-num-incoming=%d service/migrate-threads=%d config/test/migrate-sleep=0"
+            .formatted(request, threads));
+    assertThat(alarms()).isEmpty();
+    report("config/test/default-ttl=60");
+    assertThat(problem(Reason.CONFIG_DRIFT).message())
+        .contains("default-ttl")
+        .doesNotContain("migrate");
+  }
 }

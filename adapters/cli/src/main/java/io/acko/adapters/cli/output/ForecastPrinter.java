@@ -4,15 +4,20 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
+import io.acko.application.plan.PlannedHold;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.Problem;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Prints the capacity forecast, the waits and the verdict of a change. */
 final class ForecastPrinter {
@@ -47,7 +52,13 @@ final class ForecastPrinter {
     List<Usage> shown = new ArrayList<>();
     for (Usage usage : peaks) {
       List<?> subject =
-          List.of(step.change(), usage.namespace(), usage.set(), usage.limit(), usage.isReached());
+          List.of(
+              step.change(),
+              step.isHeld(),
+              usage.namespace(),
+              usage.set(),
+              usage.limit(),
+              usage.isReached());
       boolean matters =
           usage.ratio() >= NEAR || usage.limit() == Limit.USED || isNearest(usage, peaks);
       if (matters && usage.percent() > highest.getOrDefault(subject, -1L)) {
@@ -58,10 +69,10 @@ final class ForecastPrinter {
     if (shown.isEmpty()) {
       return;
     }
-    writer.text("  ", step.situation());
+    writer.text("  ", step.circumstances());
     for (Usage usage : shown) {
       writer.item(
-          usage.isReached() ? "  !  " : "     ",
+          usage.isReached() && !step.isHeld() ? "  !  " : "     ",
           "namespace " + usage.namespace() + " would " + usage.describe());
     }
   }
@@ -73,6 +84,41 @@ final class ForecastPrinter {
             other ->
                 other.namespace().equals(usage.namespace()) && other.evicts() == usage.evicts())
         .noneMatch(other -> other.ratio() > usage.ratio());
+  }
+
+  void printHolds(TextWriter writer) {
+    List<PlannedHold> holds = preview.forecast().holds();
+    if (holds.isEmpty()) {
+      return;
+    }
+    String pods = holds.stream().map(PlannedHold::pod).collect(Collectors.joining(", "));
+    Duration longest = Collections.max(holds.stream().map(PlannedHold::deadline).toList());
+    writer.section("migrations are held");
+    writer.text(
+        "  ",
+        "during the restart of %s, because the other nodes have too little room to copy a pod's records"
+            .formatted(pods));
+    holds.stream()
+        .flatMap(hold -> hold.namespaces().stream())
+        .distinct()
+        .forEach(namespace -> writer.item("  !  ", describe(namespace)));
+    writer.item(
+        "  !  ",
+        "if a pod is not back after %s (spec.lifecycle.maxMigrationHold), the hold ends, and the copying may stop writes"
+            .formatted(ChangeProgress.text(longest)));
+  }
+
+  private static String describe(PlannedHold.Namespace namespace) {
+    return "namespace %s: until the pod is back, some records have %s%s%s"
+        .formatted(
+            namespace.name(),
+            namespace.runningCopies() == 1
+                ? "one running copy"
+                : namespace.runningCopies() + " running copies",
+            namespace.onlyInMemory() ? ", only in memory" : "",
+            namespace.refilled()
+                ? "; the refill empties the pod's volume, so that is no further copy"
+                : "");
   }
 
   void printWaits(TextWriter writer) {
@@ -93,6 +139,9 @@ final class ForecastPrinter {
     }
     if (preview.forecast().steps().known().isEmpty()) {
       clauses.add("without the usage, a wait for room or an eviction cannot be ruled out");
+    }
+    if (!preview.forecast().holds().isEmpty()) {
+      clauses.add("migrations are held, so some records lack a replica while a pod is away");
     }
     if (has(ChangeRisk.Type.DOWNTIME)) {
       clauses.add("it causes downtime");

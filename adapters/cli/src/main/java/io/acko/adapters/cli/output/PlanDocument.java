@@ -3,6 +3,7 @@ package io.acko.adapters.cli.output;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
+import io.acko.application.plan.PlannedHold;
 import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.RolloutForecast;
 import io.acko.domain.capacity.Assessment;
@@ -36,6 +37,7 @@ public final class PlanDocument {
             .put("pods", array(preview.pods(), PlanDocument::pod))
             .put("risks", array(preview.risks(), PlanDocument::risk))
             .put("waits", array(forecast.waits(), PlanDocument::problem))
+            .put("holds", array(forecast.holds(), PlanDocument::hold))
             .put(
                 "forecast", forecast.steps().known().map(steps -> array(steps, PlanDocument::step)))
             .putText("usageUnknown", forecast.steps().unknownReason())
@@ -111,10 +113,28 @@ public final class PlanDocument {
         .build();
   }
 
+  private static JsonObject hold(PlannedHold hold) {
+    return JsonObject.build()
+        .put("pod", hold.pod())
+        .put("deadlineSeconds", hold.deadline().toSeconds())
+        .put("namespaces", array(hold.namespaces(), PlanDocument::copies))
+        .build();
+  }
+
+  private static JsonObject copies(PlannedHold.Namespace namespace) {
+    return JsonObject.build()
+        .put("name", namespace.name())
+        .put("runningCopies", namespace.runningCopies())
+        .put("onlyInMemory", namespace.onlyInMemory())
+        .put("refilled", namespace.refilled())
+        .build();
+  }
+
   private static JsonObject step(Assessment step) {
     Forecast forecast = step.forecast();
     return JsonObject.build()
         .put("step", step.situation())
+        .put("held", step.isHeld())
         .put("limits", array(forecast.peaks(), peak -> usage(peak, forecast.podsAt(peak))))
         .build();
   }

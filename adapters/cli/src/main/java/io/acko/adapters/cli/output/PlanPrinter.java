@@ -83,6 +83,7 @@ public final class PlanPrinter {
   /** Prints the forecast, the risks and the waits, and the verdict last. */
   public void printConclusion(TextWriter writer) {
     ForecastPrinter forecast = new ForecastPrinter(preview);
+    forecast.printHolds(writer);
     forecast.printSteps(writer);
     risks(writer);
     forecast.printWaits(writer);

@@ -13,6 +13,8 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
+import io.acko.application.plan.PlannedHold;
+import io.acko.application.plan.RolloutForecast;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.capacity.Assessment;
@@ -31,6 +33,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,9 +68,64 @@ class PlanAgreementTest {
   }
 
   @Test
-  void restartWithoutRoomWaits() {
+  void restartWithoutRoomHoldsMigrations() {
+    start(3, 55);
+    spec.image(IMAGE);
+    ChangePreview preview = plan();
+    PlanDocument document = new PlanDocument();
+    document.add(preview);
+    JsonObject json = document.toJson().list("clusters").maps().getFirst();
+
+    assertThat(printed(preview).replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "one running copy, only in memory",
+            "5m",
+            "may stop writes",
+            "if the hold of migrations ends")
+        .doesNotContain("! namespace test would");
+    assertThat(json.objects("holds"))
+        .hasSize(3)
+        .allMatch(hold -> hold.get("deadlineSeconds").equals(Optional.of(JsonValue.of(300))));
+    assertThat(json.objects("forecast"))
+        .extracting(step -> step.isTrue("held"))
+        .startsWith(true, false);
+    requireCompletion();
+  }
+
+  @Test
+  void restartThatOnlyJustFitsHoldsMigrationsToo() {
+    start(3, 45);
+    spec.image(IMAGE);
+
+    RolloutForecast forecast = requireCompletion().forecast();
+
+    assertThat(forecast.steps().known().orElseThrow()).noneMatch(Assessment::isHeld);
+    assertThat(forecast.holds()).hasSize(3);
+  }
+
+  @Test
+  void refillUnderAHoldLeavesOneCopy() {
+    spec.pvcs(true).refill(true);
+    start(3, 55, JsonObject.build().put("filesize", DATA_SIZE).build());
+    spec.image(IMAGE);
+
+    assertThat(plan().forecast().holds())
+        .first()
+        .isEqualTo(
+            new PlannedHold(
+                "demo-0-2",
+                Duration.ofMinutes(10),
+                List.of(
+                    new PlannedHold.Namespace(
+                        "test", 1, /* onlyInMemory= */ false, /* refilled= */ true))));
+    assertThat(requireCompletion().risks()).isEmpty();
+  }
+
+  @Test
+  void restartWithoutRoomWaitsIfHoldsAreForbidden() {
     start(3, 50);
     spec.image(IMAGE);
+    forbidHolds();
 
     assertThat(printed(plan()))
         .contains("while demo-0-2 is away")
@@ -151,6 +209,7 @@ class PlanAgreementTest {
   void restartOfFullNodeGivesUpService() {
     start(3, 74);
     spec.storageEngine(engine(4 * DATA_SIZE));
+    forbidHolds();
 
     assertThat(requireCompletion().risks())
         .extracting(ChangeRisk::type)
@@ -173,8 +232,16 @@ class PlanAgreementTest {
     requireWait(Reason.AWAITING_CANARY_APPROVAL, "demo-0-0");
   }
 
+  private void forbidHolds() {
+    spec.override(spec.build().with("lifecycle", JsonObject.of("maxMigrationHold", "0s")));
+  }
+
   private void start(int size, int percentFull) {
-    spec.size(size).storageEngine(engine(DATA_SIZE));
+    start(size, percentFull, engine(DATA_SIZE));
+  }
+
+  private void start(int size, int percentFull, JsonObject engine) {
+    spec.size(size).storageEngine(engine);
     env.operator().start();
     env.user().applySpec();
     assertThat(env.engine().runUntil(this::isComplete, TIMEOUT)).isTrue();
@@ -191,11 +258,21 @@ class PlanAgreementTest {
   private ChangePreview requireCompletion() {
     ChangePreview preview = plan();
     env.user().applySpec();
-    assertThat(env.engine().runUntil(this::isComplete, TIMEOUT))
+    AtomicBoolean held = new AtomicBoolean();
+    boolean completed =
+        env.engine()
+            .runUntil(
+                () -> {
+                  held.compareAndSet(false, status().problem(Reason.MIGRATIONS_HELD).isPresent());
+                  return isComplete();
+                },
+                TIMEOUT);
+    assertThat(completed)
         .as(() -> status().phaseReason() + "; planned: " + preview.forecast().waits())
         .isTrue();
     assertThat(preview.forecast().waits()).isEmpty();
     assertThat(preview.verdict()).isEqualTo(PlanVerdict.WOULD_PROCEED);
+    assertThat(!preview.forecast().holds().isEmpty()).as("planned a hold").isEqualTo(held.get());
     return preview;
   }
 

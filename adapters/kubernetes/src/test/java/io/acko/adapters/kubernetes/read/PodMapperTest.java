@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -387,5 +390,14 @@ class PodMapperTest {
 
   private static ObservedPod read(String status) {
     return PodMapper.of(YAML.unmarshal(POD + status, Pod.class));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, 300", "0, 0", "5m, 0", "-1, 0"})
+  void readsTheDeadlineOfAHoldAsThePodDoes(String annotation, long seconds) {
+    Pod pod = YAML.unmarshal(POD, Pod.class);
+    pod.getMetadata().setAnnotations(Map.of(ObjectNames.MIGRATION_HOLD, annotation));
+
+    assertThat(PodMapper.of(pod).migrationHold()).contains(Duration.ofSeconds(seconds));
   }
 }

@@ -1,0 +1,164 @@
+package io.acko.domain.policy.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ScaleDowns;
+import io.acko.domain.policy.SentRequests;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MigrationHoldPolicyTest {
+  private static final String POD = "demo-0-2";
+  private static final String USED = "namespace/test/data_used_pct";
+  private static final Duration DEADLINE = Duration.ofMinutes(5);
+
+  private final TestCluster cluster = TestCluster.stable(3).withAgents().reporting(USED, "55");
+
+  @Test
+  void clusterWithRoomCostsNoWrite() {
+    assertThat(annotations(cluster.reporting(USED, "30"))).isEmpty();
+  }
+
+  @Test
+  void tellsEveryPodOnceAndLaterPodsThroughTheConfigMap() {
+    assertThat(annotations(cluster)).containsExactly("300", "300", "300");
+
+    cluster.toldToHold(DEADLINE).reconcile();
+
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.MIGRATION_HOLD)).contains("300");
+    assertThat(ScaleDowns.next(cluster, Duration.ofMinutes(1))).isEmpty();
+  }
+
+  @Test
+  void usageNearTheLimitDoesNotToggleTheAnnotation() {
+    assertThat(annotations(cluster.reporting(USED, "44"))).isEmpty();
+    assertThat(annotations(cluster.toldToHold(DEADLINE))).isEmpty();
+    assertThat(annotations(cluster.reporting(USED, "40"))).containsExactly("0", "0", "0");
+  }
+
+  @Test
+  void usageDuringAMigrationDecidesNothing() {
+    cluster.reporting("statistics/migrate_partitions_remaining", "9");
+
+    assertThat(annotations(cluster)).isEmpty();
+    assertThat(annotations(cluster.toldToHold(DEADLINE).reporting(USED, "10"))).isEmpty();
+  }
+
+  @Test
+  void oneOlderPodWithdrawsTheHold() {
+    cluster.toldToHold(DEADLINE).pod(POD).mounts();
+
+    assertThat(annotations(cluster)).containsExactly("0", "0");
+  }
+
+  @Test
+  void deadlineAllowsForReadingTheDisk() {
+    TestCluster onDisk =
+        TestCluster.stable(Clusters.persistent(3))
+            .withAgents()
+            .reporting("namespace/test/storage-engine", "device")
+            .reporting("namespace/test/storage-engine.file[0]", "/opt/aerospike/data/test.dat")
+            .reporting("namespace/test/storage-engine.filesize", "100000000000")
+            .reporting(USED, "55");
+
+    assertThat(annotations(onDisk)).containsOnly("2400");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30m, 1800", "0s, 0"})
+  void specChangesTheDeadlineOfARunningHold(String limit, String seconds) {
+    holdWithoutLastPod(cluster.toldToHold(DEADLINE));
+    cluster.withSpec(
+        ClusterSpec.read(
+            cluster
+                .spec()
+                .document()
+                .overlaidBy(Doc.of("{lifecycle: {maxMigrationHold: " + limit + "}}"))));
+
+    assertThat(annotations(cluster)).containsExactly(seconds, seconds);
+  }
+
+  @Test
+  void otherNodesHoldBeforeThePodIsDeleted() {
+    List<WriteStep> steps = restart(cluster.toldToHold(DEADLINE));
+
+    assertThat(steps.getLast().removesPod()).isTrue();
+    assertThat(steps).noneMatch(WriteStep::isBestEffort);
+    assertThat(SentRequests.in(steps))
+        .isEqualTo(Map.of("demo-0-0", MigrationRequest.HOLD, "demo-0-1", MigrationRequest.HOLD));
+  }
+
+  @Test
+  void restartWithRoomLetsTheServersCopy() {
+    assertThat(restart(cluster.reporting(USED, "30")))
+        .singleElement()
+        .matches(WriteStep::removesPod);
+  }
+
+  @Test
+  void statusReportsAHoldOnlyWhileTheServersShowIt() {
+    restart(cluster.toldToHold(DEADLINE));
+    holdWithoutLastPod(cluster);
+
+    assertThat(SentRequests.in(cluster.reconcile().plan().steps())).isEmpty();
+    assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD).orElseThrow().message())
+        .contains(POD, "one running copy, only in memory", "5m");
+
+    cluster
+        .reporting("service/migrate-threads", "1")
+        .reporting("service/migrate-max-num-incoming", "4")
+        .later(Duration.ofSeconds(15))
+        .reconcile();
+
+    assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD)).isEmpty();
+  }
+
+  @Test
+  void endsTheHoldThatARemovedPodHasBegun() {
+    TestCluster shrinking = ScaleDowns.scalingDown(3, 2).withAgents();
+    ScaleDowns.rescale(shrinking);
+    holdWithoutLastPod(shrinking.replicas("demo-0", 2).toldToHold(DEADLINE));
+
+    assertThat(SentRequests.in(shrinking.reconcile().plan().steps()))
+        .isEqualTo(
+            Map.of("demo-0-0", MigrationRequest.RESTORE, "demo-0-1", MigrationRequest.RESTORE));
+    assertThat(shrinking.status().problem(Reason.MIGRATIONS_HELD)).isEmpty();
+  }
+
+  private static List<WriteStep> restart(TestCluster cluster) {
+    return ScaleDowns.next(
+        cluster.withSpec(TestCluster.changed(cluster.spec())), Duration.ofMinutes(1));
+  }
+
+  private static void holdWithoutLastPod(TestCluster cluster) {
+    cluster
+        .without(POD)
+        .joined("B0B")
+        .reporting("statistics/migrate_partitions_remaining", "2700")
+        .reporting("namespace/test/migrate_tx_partitions_remaining", "1350")
+        .reporting("service/migrate-threads", "0")
+        .reporting("service/migrate-max-num-incoming", "0");
+    // Each of the two has partitions that the other lacks.
+    cluster.pod("demo-0-0").responses().set("replicas", "test:0,2,8A==,CA==");
+    cluster.pod("demo-0-1").responses().set("replicas", "test:0,2,Dw==,gA==");
+  }
+
+  private static List<String> annotations(TestCluster cluster) {
+    return new MigrationHoldPolicy().evaluate(cluster.context()) instanceof PolicyResult.Apply apply
+        ? apply.steps().stream().map(step -> ((WriteStep.Annotate) step).value()).toList()
+        : List.of();
+  }
+}
