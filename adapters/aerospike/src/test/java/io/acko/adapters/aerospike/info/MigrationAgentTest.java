@@ -155,6 +155,17 @@ class MigrationAgentTest {
   }
 
   @Test
+  void hookRenewsAHoldThatIsAboutToEnd() throws Exception {
+    assertThat(node.request(MigrationRequest.HOLD).settled()).isEqualTo(HELD);
+    assertThat(node.later(MigrationAgent.DEPARTURE_TIMEOUT.minus(SECOND)).settled())
+        .isEqualTo(HELD);
+
+    scripts.leave(peerAddress);
+
+    assertEndsAfter(MigrationAgent.DEPARTURE_TIMEOUT);
+  }
+
+  @Test
   void holdEndsOnRequestButNotForADelayedSpeed() {
     holdWhileAPodIsAway();
 
