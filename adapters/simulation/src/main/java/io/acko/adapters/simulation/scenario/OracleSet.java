@@ -168,9 +168,13 @@ final class OracleSet {
     return add(env, alarms);
   }
 
+  void checkService(SimulationEnvironment env) {
+    add(env, new ServiceRemainsOracle(env.aerospike().mesh(), temporarySettings, violations));
+  }
+
   /** Adds the oracles for planned changes of a cluster with bulk records. */
   FittingChangeOracle checkCapacity(SimulationEnvironment env) {
-    add(env, new ServiceRemainsOracle(env.aerospike().mesh(), temporarySettings, violations));
+    checkService(env);
     FittingChangeOracle fitting =
         new FittingChangeOracle(
             env.aerospike().mesh(), env.user().spec()::allowsHolds, alarms, violations);

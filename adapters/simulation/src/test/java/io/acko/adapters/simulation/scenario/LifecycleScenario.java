@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -34,12 +35,16 @@ final class LifecycleScenario {
 
   private static final Map<InitialSpec, Long> USUAL = new ConcurrentHashMap<>();
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(11), 1);
-  private final ResourceFixtures fixtures = new ResourceFixtures(env);
+  private final SimulationEnvironment env;
+  private final ResourceFixtures fixtures;
   private final InitialSpec initialSpec;
   private JsonObject cluster;
 
   private LifecycleScenario(InitialSpec initialSpec) {
+    this.env =
+        new SimulationEnvironment(
+            new Seed(11), 1, isHalfFull(initialSpec) ? MeshSettings.loaded() : MeshSettings.fast());
+    this.fixtures = new ResourceFixtures(env);
     this.initialSpec = initialSpec;
     this.cluster = initialSpec.cluster();
   }
@@ -49,6 +54,10 @@ final class LifecycleScenario {
     InitialSpec initialSpec = variation.initialSpec();
     return new LifecycleScenario(changed(variation)).live()
         != USUAL.computeIfAbsent(initialSpec, LifecycleScenario::usual);
+  }
+
+  private static boolean isHalfFull(InitialSpec initialSpec) {
+    return initialSpec.name().equals("half-full");
   }
 
   private static long usual(InitialSpec initialSpec) {
@@ -71,6 +80,10 @@ final class LifecycleScenario {
     fixtures.begin(initialSpec);
     env.operator().start();
     env.engine().run(WHILE);
+    if (isHalfFull(initialSpec)) {
+      upgradeAndDrainHalfFull();
+      return env.engine().trace().hash();
+    }
     restartAllBesideAPodThatDoesNotStart(size + 1);
     env.writeRejections().reject(Kinds.STATEFUL_SET, ApiFault.serverError(), MANY);
     want("spec.podSpec.metadata.labels", JsonObject.build().put("day", "second").build());
@@ -93,6 +106,16 @@ final class LifecycleScenario {
     want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
     env.engine().run(WHILE);
     env.kubernetes().cordon(HOSTS.getFirst(), false);
+    env.engine().run(WHILE);
+  }
+
+  /** The drained pod stays away for longer than a default hold of migrations. */
+  private void upgradeAndDrainHalfFull() {
+    BulkFill.to(env, 55);
+    want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
+    env.engine().run(WHILE);
+    env.kubernetes().setNodes(List.of());
+    new NodeFaults(env).drain(env.user().pods().getFirst());
     env.engine().run(WHILE);
   }
 

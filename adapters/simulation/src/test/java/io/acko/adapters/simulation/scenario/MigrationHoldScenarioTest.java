@@ -2,8 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.data.BulkRecords;
-import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -36,7 +34,6 @@ class MigrationHoldScenarioTest {
   private static final Duration DEADLINE = Duration.ofMinutes(3);
   private static final Duration REACTION = Duration.ofSeconds(6);
   private static final String IMAGE = "aerospike:ce-8.1.2.0";
-  private static final int RECORD_BYTES = 1024;
 
   private final SimulationEnvironment env =
       new SimulationEnvironment(new Seed(5), 300, MeshSettings.slow());
@@ -314,38 +311,25 @@ class MigrationHoldScenarioTest {
     env.operator().setPollInterval(Duration.ofSeconds(8));
     apply(env.operator()::start);
     load.fill();
-    Mesh mesh = env.aerospike().mesh();
-    Server first = servers().getFirst();
-    long perNode =
-        StorageUsage.of(first, first.namespaces().getFirst()).total()
-            * percentFull
-            / 100
-            / RECORD_BYTES;
-    long perPartition = perNode * spec.size() / spec.replicationFactor() / BulkRecords.PARTITIONS;
-    mesh.setRecordBytes(RECORD_BYTES);
-    mesh.fill(
-        new BulkRecords(
-            new BulkRecords.Profile(
-                0,
-                perPartition,
-                0,
-                env.engine().now().plus(Duration.ofDays(7)),
-                Duration.ofMinutes(2))));
-    mesh.listen(
-        new MeshListener() {
-          @Override
-          public void reconfigured(Server server, String parameter) {
-            if (parameter.equals(MigrationRequest.THREADS)) {
-              holds += server.holdsMigrations() ? 1 : 0;
-              mostThreads = Math.max(mostThreads, server.migrateThreads());
-            }
-          }
+    BulkFill.to(env, percentFull);
+    oracles.checkService(env);
+    env.aerospike()
+        .mesh()
+        .listen(
+            new MeshListener() {
+              @Override
+              public void reconfigured(Server server, String parameter) {
+                if (parameter.equals(MigrationRequest.THREADS)) {
+                  holds += server.holdsMigrations() ? 1 : 0;
+                  mostThreads = Math.max(mostThreads, server.migrateThreads());
+                }
+              }
 
-          @Override
-          public void full(Server server, StorageUsage usage) {
-            stoppedWrites = true;
-          }
-        });
+              @Override
+              public void full(Server server, StorageUsage usage) {
+                stoppedWrites = true;
+              }
+            });
     env.engine().run(Duration.ofMinutes(3));
   }
 

@@ -26,6 +26,8 @@ scenes:
           - name: test
             replication-factor: 2
             storage-engine: {type: memory, data-size: 1073741824}
+  half-full: # The field coverage test adds the records.
+    like: plain
   two-namespaces:
     like: plain
     spec:
@@ -260,7 +262,8 @@ values:
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
   cluster.spec.lifecycle.onPlannedRestart: {to: [Refill], scene: storage}
   cluster.spec.lifecycle.preflight: {to: [false]}
-  cluster.spec.lifecycle.maxMigrationHold: {to: [30m, 0s]}
+  cluster.spec.lifecycle.maxMigrationHold: {to: [30m, 0s], scene: half-full}
+  cluster.spec.lifecycle.migrationSpeed: {to: [Fast, Unchanged], scene: half-full}
   cluster.spec.lifecycle.replaceLostPodsAfter: {to: [1m]}
   cluster.spec.maintenanceWindows[].days: {scene: windows, to: [[Mon]]}
   cluster.spec.maintenanceWindows[].duration: {scene: windows, to: [1m]}

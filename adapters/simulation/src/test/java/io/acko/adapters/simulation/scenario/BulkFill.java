@@ -1,0 +1,38 @@
+package io.acko.adapters.simulation.scenario;
+
+import io.acko.adapters.simulation.aerospike.data.BulkRecords;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import java.time.Duration;
+
+/** Fills a stable cluster with records that have a TTL, and take two minutes to load from disk. */
+final class BulkFill {
+  private static final int RECORD_BYTES = 1024;
+
+  private BulkFill() {}
+
+  static void to(SimulationEnvironment env, int percentFull) {
+    Mesh mesh = env.aerospike().mesh();
+    Server first = mesh.running().getFirst();
+    long perNode =
+        StorageUsage.of(first, first.namespaces().getFirst()).total()
+            * percentFull
+            / 100
+            / RECORD_BYTES;
+    long perPartition =
+        perNode
+            * mesh.running().size()
+            / first.setting("test", "replication-factor")
+            / BulkRecords.PARTITIONS;
+    mesh.setRecordBytes(RECORD_BYTES);
+    mesh.fill(
+        new BulkRecords(
+            new BulkRecords.Profile(
+                0,
+                perPartition,
+                0,
+                env.engine().now().plus(Duration.ofDays(7)),
+                Duration.ofMinutes(2))));
+  }
+}
