@@ -63,7 +63,8 @@ final class DeletesWorkload {
 
   private void run(HistoryLoad load) {
     RandomSpecChanges specChanges = new RandomSpecChanges(env);
-    apply(create(load));
+    RandomCluster cluster = new RandomCluster(env).choose();
+    apply(create(cluster, load));
     engine.runUntil(env.user()::seesDisruption, MAX_RECOVERY_TIME);
     scheduler.plan("restarts", random.happens(0.15) ? 1 : 0, this::drawn, this::execute);
     specChanges.plan(!concurrent && random.happens(0.3) ? 1 : 0, length);
@@ -71,11 +72,12 @@ final class DeletesWorkload {
         new TopologyChanges(env).plan(length, TopologyChanges.Change.values());
     runWithFaults(specChanges);
     topology.finish();
+    cluster.makeRoom();
   }
 
   /** Creates the cluster, and returns a change that refills its pods. */
-  private Change create(HistoryLoad load) {
-    RandomCluster cluster = new RandomCluster(env).choose();
+  private Change create(RandomCluster cluster, HistoryLoad load) {
+
     boolean keep = scheduler.flag("cluster", "keep", random.happens(0.25));
     env.user()
         .spec()

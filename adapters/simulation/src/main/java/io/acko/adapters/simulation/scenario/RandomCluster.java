@@ -27,13 +27,16 @@ final class RandomCluster {
   /** So many that the records which the client adds later hardly change the usage. */
   private static final int EVICTABLE_RECORDS = 1_200;
 
-  /** Two of three nodes would use 75 %, and stop writes. */
-  private static final int HALF_FULL_PERCENT = 50;
+  /** Like 50 % of storage that stops writes at 70 %. The limit is low so that it can be raised. */
+  private static final int HALF_FULL_PERCENT = 15;
+
+  private static final int LOW_LIMIT_PERCENT = 21;
 
   private final SimulationEnvironment env;
   private final FaultScheduler scheduler;
   private final RandomStream random;
   private final SpecBuilder spec;
+  private boolean hasLowLimit;
 
   RandomCluster(SimulationEnvironment env) {
     this.env = env;
@@ -126,13 +129,24 @@ final class RandomCluster {
 
   /** Like {@link #create(HistoryLoad)}, with three nodes that can restart only under a hold. */
   void createHalfFull(HistoryLoad load) {
-    spec.size(3).replicationFactor(2).gracePeriodSeconds(10);
+    spec.size(3)
+        .replicationFactor(2)
+        .gracePeriodSeconds(10)
+        .storageEngine(JsonObject.build().put("stop-writes-used-pct", LOW_LIMIT_PERCENT).build());
+    hasLowLimit = true;
     if (flag("short holds", 0.5)) {
       spec.maxMigrationHold(Duration.ofMinutes(1));
     }
     create(load, /* evictionProbability= */ 0);
     load.addEvictable(EVICTABLE_RECORDS);
     fillTo(HALF_FULL_PERCENT, load.client().acknowledged());
+  }
+
+  /** Removes the limit of {@link #createHalfFull} from the next spec, so that any size has room. */
+  void makeRoom() {
+    if (hasLowLimit) {
+      spec.storageEngine(JsonObject.EMPTY);
+    }
   }
 
   /** Draws whether the run uses {@link #createHalfFull}. */

@@ -84,6 +84,7 @@ final class SwarmWorkload {
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
     topology.finish();
+    cluster.makeRoom();
     engine.runUntil(environmentFaults::haveTakenEffect, LENGTH);
   }
 
