@@ -156,24 +156,28 @@ final class Measurement {
   }
 
   /**
-   * No statistic counts TTLs as they are written. The count of the last nsup cycle is enough while
-   * it matches. A small difference is either inserts and deletes since then or a few records with a
-   * TTL, and the histogram tells these apart.
+   * No statistic counts TTLs as they are written, so the count of the last nsup cycle proves
+   * something only while it matches. Above a threshold the server stops counting (8.1.2, nsup.c),
+   * and evicts records with a TTL anyway. There the older histogram is enough.
    */
   private static boolean mayHaveTtls(ObservedNamespace namespace) {
     ObservedContents contents = namespace.storage().contents();
-    if (namespace.hasExpirations() || contents.recordsWithoutTtl().known().isEmpty()) {
+    if (namespace.hasExpirations()) {
+      return true;
+    }
+    if (contents.recordsWithoutTtl().equals(namespace.objects())) {
+      return false;
+    }
+    if (!namespace.storage().hasReachedEvictionThreshold()
+        || contents.histogramWithoutTtls() == 0
+        || contents.evictions() > 0) {
       return true;
     }
     double records = value(namespace.objects());
-    double uncounted = Math.abs(records - value(contents.recordsWithoutTtl()));
-    if (contents.histogramWithoutTtls() == 0 || contents.evictions() > 0) {
-      return uncounted > 0;
-    }
-    // A cycle that finds nothing to evict does not count either (8.1.2, nsup.c).
-    if (namespace.storage().hasReachedEvictionThreshold()) {
-      uncounted = Math.min(uncounted, Math.abs(records - (double) contents.histogramWithoutTtls()));
-    }
+    double uncounted =
+        Math.min(
+            Math.abs(records - value(contents.recordsWithoutTtl())),
+            Math.abs(records - (double) contents.histogramWithoutTtls()));
     return uncounted > records * MAX_UNCOUNTED;
   }
 

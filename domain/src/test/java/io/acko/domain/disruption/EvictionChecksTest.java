@@ -60,6 +60,7 @@ class EvictionChecksTest {
       value = {
         "1:buckets=600,0,0 | expired_objects=0 | 0 | 1",
         "1:buckets=600,0,0 | non_expirable_objects=680 | 0 | 1",
+        "1:buckets=600,0,0 | storage-engine.evict-used-pct=12 | 0 | 0",
         "1:buckets=600,0,10 | expired_objects=0 | 0 | 0",
         "864:buckets=600,0,0 | expired_objects=0 | 0 | 0",
         "1:buckets=0,0,0 | expired_objects=0 | 0 | 0",
@@ -68,18 +69,18 @@ class EvictionChecksTest {
         "1:buckets=600,0,0 | expired_objects=1 | 0 | 0",
         "1:buckets=600,0,0 | evicted_objects=1 | 0 | 0",
         "1:buckets=600,0,0 | non_expirable_objects=600 | 0 | 0",
-        "1:buckets=660,0,0 | non_expirable_objects=0 | 0 | 0",
+        "1:buckets=660,0,0 | non_expirable_objects=0 storage-engine.evict-used-pct=12 | 0 | 0",
         "1:buckets=660,0,0 | non_expirable_objects=0 storage-engine.evict-used-pct=8 | 0 | 1",
         "1:buckets=600,0,0 | non_expirable_objects=0 storage-engine.evict-used-pct=8 | 0 | 0",
         "1:buckets=600,0,0 | nsup-hist-period=0 | 0 | 0",
         "1:buckets=600,0,0 | nsup-hist-period=86400 | 0 | 0"
       })
-  void insertsAllowADrainWhileNothingIndicatesATtl(
+  void aboveTheThresholdTheHistogramShowsThatNoRecordHasATtl(
       String histogram, String statistic, int ttlOfSet, int evictable) {
     TestCluster cluster =
         reporting(
             TestCluster.stable(3),
-            NEAR_THRESHOLD
+            "nsup-period=5 storage-engine.evict-used-pct=9"
                 + " non_expirable_objects=650 default-ttl=0 nsup-hist-period=3600 "
                 + statistic);
     for (String pod : cluster.podNames()) {
