@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -31,9 +32,13 @@ final class StatusFollower {
       Pattern.compile("provide a Kubernetes node and volumes for ([\\w-]+)");
   private static final Pattern INFO_COMMAND = Pattern.compile("asinfo -v '([^']+)'");
 
+  private static final Pattern THRESHOLD =
+      Pattern.compile("deleted records return.*set evict-used-pct to (\\d+)");
+
   private final SimulationEnvironment env;
   private String previous = "";
   private int ignorablePods;
+  private boolean hasResetCutoff;
 
   StatusFollower(SimulationEnvironment env) {
     this.env = env;
@@ -68,6 +73,11 @@ final class StatusFollower {
 
   /** Sends each info command that the status advises to one node, until the run ends. */
   void runInfoCommands() {
+    hasResetCutoff |=
+        advisedInfoCommand().filter(text -> text.startsWith("eviction-reset")).isPresent();
+    if (hasResetCutoff) {
+      makeRoomForEvictedRecords();
+    }
     advisedInfoCommand()
         .ifPresent(
             command ->
@@ -76,6 +86,18 @@ final class StatusFollower {
                     .findFirst()
                     .ifPresent(pod -> env.aerospike().info(pod.key(), command)));
     env.engine().after(READ_INTERVAL, this::runInfoCommands);
+  }
+
+  /** Without the cutoff, a cold start loads the evicted records again. */
+  private void makeRoomForEvictedRecords() {
+    Optional<String> percent = blocked().flatMap(blocked -> find(THRESHOLD, blocked.message()));
+    if (percent.isPresent()) {
+      env.user()
+          .spec()
+          .storageEngine(
+              JsonObject.build().put("evict-used-pct", Long.parseLong(percent.get())).build());
+      env.user().applySpec();
+    }
   }
 
   /** Returns the info command that the status advises now, if there is one. */

@@ -49,7 +49,8 @@ class ProductionScenarioTest {
     "a restarted node stops counting above its threshold, routine, 1200410",
     "a scale-down follows a truncation, short, 1200431",
     "a drain follows a scale-down to two pods, short, 1200595",
-    "the replacement of an evicted pod is killed, short, 1200493"
+    "the replacement of an evicted pod is killed, short, 1200493",
+    "evicted records return after a reset and a scale-down, short, 1200700"
   })
   void seedHasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Scenario.Profile.parse(profile), seed));
