@@ -793,10 +793,11 @@ spec:
                     type: "string"
                   migrationSpeed:
                     description: "The speed of migrations during restarts, drains\
-                      \ and scaling. Auto raises it where that cannot overload a disk,\
-                      \ Fast raises it further and for all storage, and Unchanged\
-                      \ never does. It is never raised if aerospikeConfig sets migrate-threads,\
-                      \ migrate-max-num-incoming or migrate-sleep. Defaults to Auto."
+                      \ and scaling. Auto raises it for data in memory and up to 1\
+                      \ GiB on disk, Fast raises it further and for all storage, and\
+                      \ Unchanged never does. It is never raised if aerospikeConfig\
+                      \ sets migrate-threads, migrate-max-num-incoming or migrate-sleep.\
+                      \ Defaults to Auto."
                     enum:
                     - "Auto"
                     - "Fast"

@@ -27,7 +27,10 @@ public enum HoldSupport {
     if (!observed.spec().lifecycle().migrations().allowsHolds()) {
       return FORBIDDEN;
     }
-    if (observed.spec().pod().terminationGracePeriod().compareTo(MIN_GRACE_PERIOD) < 0) {
+    if (observed
+        .resource()
+        .desiredAndAppliedSpecs()
+        .anyMatch(spec -> spec.pod().terminationGracePeriod().compareTo(MIN_GRACE_PERIOD) < 0)) {
       return SHORT_GRACE_PERIOD;
     }
     boolean haveAgents =

@@ -15,7 +15,7 @@ public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
 
   /** {@code spec.lifecycle.migrationSpeed}. */
   public enum Speed implements ApiEnum {
-    /** Faster where that cannot overload a disk. */
+    /** Faster for data in memory, and for so little on disk that it cannot overload one. */
     AUTO,
     /** Faster for all storage, at a higher latency for clients. */
     FAST,

@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceStatistic;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -12,6 +13,7 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.List;
@@ -26,6 +28,13 @@ import java.util.stream.Stream;
 public final class MigrationSpeedPolicy implements ReconcilePolicy {
   /** With fewer records on each node, a migration ends within seconds anyway. */
   private static final long MIN_RECORDS = 10_000;
+
+  /**
+   * A receiver writes its header synchronously for each partition, so a slow disk paces partitions
+   * of 256 KiB. Large ones fill the write queue within a second, before a pod can slow down
+   * (measured on 8.1.2).
+   */
+  private static final long MAX_PACED_COPY_BYTES = 1L << 30;
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -43,7 +52,12 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
               (_, node) ->
                   node.migrationRequest().filter(MigrationRequest::raisesSpeed).isPresent()));
     }
-    if (!isAwaited(context) || !nodes.stream().allMatch(MigrationSpeedPolicy::keepsUp)) {
+    boolean wasOverloaded =
+        context.observed().aerospike().service().faults().stream()
+            .anyMatch(fault -> fault.reason() == Reason.DEVICE_OVERLOAD);
+    if (!isAwaited(context)
+        || wasOverloaded
+        || !nodes.stream().allMatch(MigrationSpeedPolicy::keepsUp)) {
       return new PolicyResult.InSync();
     }
     return PolicyResult.of(
@@ -60,7 +74,10 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
       return Optional.empty();
     }
     return switch (context.spec().lifecycle().migrations().speed()) {
-      case AUTO -> Optional.of(MigrationRequest.FASTER);
+      case AUTO ->
+          namespaces(context.safety().nodes()).anyMatch(MigrationSpeedPolicy::mayOverloadDisk)
+              ? Optional.empty()
+              : Optional.of(MigrationRequest.FASTER);
       case FAST -> Optional.of(MigrationRequest.FASTEST);
       case UNCHANGED -> Optional.empty();
     };
@@ -94,6 +111,15 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
     StableClusterSnapshot stable = state.lastStable().get();
     return !stable.pods().keySet().equals(Set.copyOf(context.safety().members()))
         || !stable.storage().replicas().equals(ReplicationFactors.of(context.spec()).byNamespace());
+  }
+
+  private static boolean mayOverloadDisk(ObservedNamespace namespace) {
+    ObservedStorageUsage storage = namespace.storage();
+    return storage.files() + storage.devices() > 0
+        && !storage
+            .usedBytes()
+            .map(bytes -> bytes.doubleValue() / namespace.share() <= MAX_PACED_COPY_BYTES)
+            .is(true);
   }
 
   private static boolean keepsUp(AerospikeNodeInfo node) {

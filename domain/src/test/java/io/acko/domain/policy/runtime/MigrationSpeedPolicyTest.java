@@ -31,6 +31,18 @@ class MigrationSpeedPolicyTest {
     assertThat(requests(cluster.reporting(INCOMING, String.valueOf(expected.value())))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"Auto, 600, 3", "Auto, 800, 0", "Fast, 800, 3"})
+  void largePartitionsOnDiskMigrateFasterOnlyOnRequest(String speed, long mebibytes, int requests) {
+    TestCluster cluster =
+        back(restarting("{lifecycle: {migrationSpeed: " + speed + "}}"))
+            .reporting("namespace/test/storage-engine.file[0]", "/data/test.dat")
+            .reporting("namespace/test/storage-engine.file[0].free_wblocks", "99")
+            .reporting("namespace/test/data_used_bytes", String.valueOf(mebibytes << 20));
+
+    assertThat(requests(cluster)).hasSize(requests);
+  }
+
   @Test
   void speedsUpAScaleUp() {
     TestCluster cluster = TestCluster.stable(2).withSpec(TestCluster.spec(3));

@@ -41,8 +41,8 @@ record LifecycleSpec(
                 + "Defaults to 5 minutes plus an allowance for the cold start.")
         @Nullable String maxMigrationHold,
     @JsonPropertyDescription(
-            "The speed of migrations during restarts, drains and scaling. Auto raises it where that "
-                + "cannot overload a disk, Fast raises it further and for all storage, and Unchanged never does. "
+            "The speed of migrations during restarts, drains and scaling. Auto raises it for data in memory "
+                + "and up to 1 GiB on disk, Fast raises it further and for all storage, and Unchanged never does. "
                 + "It is never raised if aerospikeConfig sets migrate-threads, migrate-max-num-incoming or "
                 + "migrate-sleep. Defaults to Auto.")
         @SchemaFrom(type = SchemaEnums.MigrationSpeed.class)
