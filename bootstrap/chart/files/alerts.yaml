@@ -136,6 +136,7 @@ spec:
             min_over_time(acko_cluster_migrating_partitions[30m]) > 0
             and changes(acko_cluster_migrating_partitions[30m]) == 0
             and acko_cluster_migrating_partitions offset 30m
+            unless on (namespace, exported_namespace, name) acko_cluster_problem{reason="MigrationsHeld"}
           for: 10m
           labels: {severity: warning}
           annotations:

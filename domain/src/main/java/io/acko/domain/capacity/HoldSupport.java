@@ -8,6 +8,7 @@ import java.util.List;
 /** Whether the nodes can hold migrations while a pod is away, instead of copying its records. */
 public enum HoldSupport {
   AVAILABLE(""),
+  MIGRATING("migrations that have begun cannot be held"),
   FORBIDDEN("spec.lifecycle.maxMigrationHold forbids holding migrations"),
   OLDER_PODS(
       "pods can hold migrations only once all of them were started by this operator version"),

@@ -41,6 +41,9 @@ public final class MigrationAgent {
   static final String DIRECTORY = ObjectNames.MIGRATION_HOLD_DIRECTORY;
   static final String FILE = "seconds";
 
+  /** The values to restore. Each start of the server removes it. */
+  static final String STATE_FILE = "/etc/aerospike/$POD_NAME.migrations";
+
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
   public static final String SCRIPT =
       """
@@ -113,23 +116,27 @@ public final class MigrationAgent {
       esac
 
       declare -A own=() temporary=()
+      save() { declare -p own temporary own_limit > "STATE_FILE"; } 2>/dev/null
       # change CONTEXT NAME VALUE
       change() {
         local now
         info "get-config:context=$1" && get now "$2" || return
         own["$1;$2"]=$now
         temporary["$1;$2"]=$3
+        save
         info "set-config:context=$1;$2=$3"
       }
       # A value that was changed again meanwhile stays.
       undo() {
         local setting now
+        ((${#temporary[@]})) || return 0
         for setting in "${!temporary[@]}"; do
           info "get-config:context=${setting%;*}" && get now "${setting##*;}" || return
           [[ $now == "${temporary[$setting]}" ]] || continue
           info "set-config:context=$setting=${own[$setting]}" || return
         done
         temporary=()
+        save || true
       }
       say() { echo "aerospike-migrations: $*"; }
       finish() {
@@ -208,14 +215,18 @@ public final class MigrationAgent {
       while read -r name value _; do
         if [[ $name == "$limit" ]]; then own_limit=$value; fi
       done < /etc/aerospike/aerospike.conf
+      # shellcheck disable=SC1090 # what an agent that was killed had changed
+      source "STATE_FILE" 2>/dev/null
       # The connection stays open, so that it also works at proto-fd-max. Reading it is the pause.
       while sleep 1; do
         connect 127.0.0.1 "${ADMIN_PORT_VARIABLE:-$port}" || continue
         while step; do read -r -t 1 <&3; done
       done
+      exit 1
       """
           .replace("SERVICE_PORT_VARIABLE", PORT_VARIABLE)
           .replace("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE)
+          .replace("STATE_FILE", STATE_FILE)
           .replace("SCRIPT_VARIABLE", VARIABLE)
           .replace("ANNOTATION_FILE", DIRECTORY + "/" + FILE)
           .replace("CONFIG_MAP_KEY", StartupFiles.MIGRATION_HOLD)

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Builds the NetworkPolicy or CiliumNetworkPolicy of a cluster. Only the cluster's own pods may
  * reach the fabric and heartbeat ports, and only the allowed clients the service port. Only the
- * operator may reach the admin port. The metrics port is open to all.
+ * operator and those pods may reach the admin port. The metrics port is open to all.
  */
 public final class NetworkPolicyManifest {
   /** Lets the CLI plan the same policy as the operator. */
@@ -52,7 +52,9 @@ public final class NetworkPolicyManifest {
             || observed.resource().defaults().restrictsClients();
     Rule internal = new Rule(new TreeSet<>(), List.of(JsonObject.of("podSelector", pods)));
     Rule clients = new Rule(new TreeSet<>(), clients(spec.networking(), pods, operator));
-    Rule admin = new Rule(new TreeSet<>(), List.of(namespacePeer(operator)));
+    Rule admin =
+        new Rule(
+            new TreeSet<>(), List.of(JsonObject.of("podSelector", pods), namespacePeer(operator)));
     Rule open = new Rule(new TreeSet<>(), List.of());
     Set<Integer> servicePorts = (restricted ? clients : open).ports();
     for (Rack rack : RemovedRacks.withDesired(observed)) {

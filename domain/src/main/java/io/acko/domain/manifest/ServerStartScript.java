@@ -84,7 +84,11 @@ final class ServerStartScript {
       "$@" >&3 2>&3 3>&- &
       server=$!
       exec 3>&-
-      bash -c 'eval "$AGENT_VARIABLE"' agent &
+      rm -f "AGENT_STATE_FILE"
+      (
+        trap 'kill $!; exit' TERM
+        until bash -c 'eval "$AGENT_VARIABLE"' agent & wait $!; do sleep 1; done
+      ) 2>/dev/null &
       agent=$!
       # A trapped signal interrupts wait.
       while kill -0 "$server"; do wait "$server"; done 2>/dev/null
@@ -95,6 +99,7 @@ final class ServerStartScript {
       exit "$code"
       """
           .replace("AGENT_VARIABLE", MigrationAgent.VARIABLE)
+          .replace("AGENT_STATE_FILE", MigrationAgent.STATE_FILE)
           .replace("JOINED_FILE", ServerProbes.JOINED_FILE)
           .replace("NEVER_STARTED", PodProblem.NEVER_STARTED);
 

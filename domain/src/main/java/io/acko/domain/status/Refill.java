@@ -49,6 +49,11 @@ public record Refill(
     return stage == Stage.PENDING || stage == Stage.AUTHORIZED;
   }
 
+  /** Returns whether the pod keeps its records until the other nodes have copied them. */
+  public boolean awaitsMigrations() {
+    return isUndecided() && plan.awaitsMigrations();
+  }
+
   /** Returns whether the refill is neither completed nor abandoned. */
   public boolean isInProgress() {
     return isUndecided() || stage == Stage.REFILLING;

@@ -17,9 +17,9 @@ public enum MigrationRequest {
   /** Ends a hold or a higher speed. */
   RESTORE(161),
   /**
-   * Four threads, without {@code migrate-sleep}. Each step above {@link #RESTORE} adds a thread.
+   * Three threads, without {@code migrate-sleep}. Each step above {@link #RESTORE} adds a thread.
    */
-  FASTER(164),
+  FASTER(163),
   /** Eight threads, without {@code migrate-sleep}. */
   FASTEST(168);
 

@@ -2,7 +2,6 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
-import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -102,18 +101,12 @@ public final class PlannedRefills {
                             && isReplicated(
                                 context.nodes(), name, ObservedNamespace::replicationFactor))
                 .toList(),
-            !MigrationHold.appliesTo(context)
-                && CapacityFacts.of(context)
-                    .map(
-                        facts ->
-                            facts
-                                .cluster()
-                                .whileAway(context.targets())
-                                .forecast()
-                                .reached()
-                                .stream()
-                                .allMatch(Usage::evicts))
-                    .is(true)));
+            CapacityFacts.of(context)
+                .map(
+                    facts ->
+                        facts.cluster().whileAway(context.targets()).forecast().reached().stream()
+                            .allMatch(Usage::evicts))
+                .is(true)));
   }
 
   /**

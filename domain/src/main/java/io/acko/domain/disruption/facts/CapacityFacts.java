@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Forecast;
+import io.acko.domain.capacity.HoldSupport;
 import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.NodeCapacity;
 import io.acko.domain.capacity.NodeMemory;
@@ -32,7 +33,10 @@ public final class CapacityFacts {
   /** Uses the given capacity, which may be that after earlier steps of a change. */
   public CapacityFacts(SafetyContext context, ClusterCapacity cluster) {
     this.context = context;
-    this.cluster = cluster;
+    this.cluster =
+        context.effect().endsStall()
+            ? new ClusterCapacity(cluster.loads(), cluster.layout(), HoldSupport.MIGRATING)
+            : cluster;
   }
 
   /** Measures the members. Evictions that the user accepts are left out. */

@@ -52,12 +52,7 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
               (_, node) ->
                   node.migrationRequest().filter(MigrationRequest::raisesSpeed).isPresent()));
     }
-    boolean wasOverloaded =
-        context.observed().aerospike().service().faults().stream()
-            .anyMatch(fault -> fault.reason() == Reason.DEVICE_OVERLOAD);
-    if (!isAwaited(context)
-        || wasOverloaded
-        || !nodes.stream().allMatch(MigrationSpeedPolicy::keepsUp)) {
+    if (!isAwaited(context) || !nodes.stream().allMatch(MigrationSpeedPolicy::keepsUp)) {
       return new PolicyResult.InSync();
     }
     return PolicyResult.of(
@@ -66,7 +61,11 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
   }
 
   private static Optional<MigrationRequest> allowedSpeed(ReconcileContext context) {
-    if (ServerConfig.ofRacks(context.spec()).anyMatch(ServerConfig::setsMigrationSpeed)
+    boolean wasOverloaded =
+        context.observed().aerospike().service().faults().stream()
+            .anyMatch(fault -> fault.reason() == Reason.DEVICE_OVERLOAD);
+    if (wasOverloaded
+        || ServerConfig.ofRacks(context.spec()).anyMatch(ServerConfig::setsMigrationSpeed)
         || context
             .dynamicConfigPlan()
             .filter(DynamicConfigPlan::changesMigrationSpeed)
@@ -87,14 +86,7 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
   private static boolean isAwaited(ReconcileContext context) {
     DisruptionState state = context.operatorState().disruption();
     List<String> members = context.safety().members();
-    int awaitingRefill =
-        state
-                .refill()
-                .filter(Refill::isUndecided)
-                .filter(refill -> refill.plan().awaitsMigrations())
-                .isPresent()
-            ? 1
-            : 0;
+    int awaitingRefill = state.refill().filter(Refill::awaitsMigrations).isPresent() ? 1 : 0;
     return isPlanned(context, state)
         && context.safety().nodes().stream()
             .allMatch(node -> node.membership().size().is(members.size() - awaitingRefill));

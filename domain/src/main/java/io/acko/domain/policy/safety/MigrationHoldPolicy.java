@@ -1,7 +1,10 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.disruption.checks.LostPodChecks;
+import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.disruption.facts.MigrationHold;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
@@ -9,6 +12,8 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Refill;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +33,27 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
                 pod, ObjectNames.MIGRATION_HOLD, String.valueOf(deadline.toSeconds())));
       }
     }
-    // A pod that leaves does not know that it will not return.
-    if (context.operatorState().journal().scaleDown().isPresent()) {
-      steps.addAll(
-          context.request(
-              MigrationRequest.RESTORE,
-              (_, node) ->
-                  node.holdsMigrations()
-                      && node.membership().size().is(context.safety().members().size())));
-    }
+    steps.addAll(
+        context.request(
+            MigrationRequest.RESTORE,
+            (_, node) -> node.holdsMigrations() && awaitsCopy(context, node)));
     return PolicyResult.of(steps);
+  }
+
+  /** A pod that leaves does not know whether it will return, or only after the copying. */
+  private static boolean awaitsCopy(ReconcileContext context, AerospikeNodeInfo node) {
+    PersistedOperatorState state = context.operatorState();
+    List<String> members = context.safety().members();
+    boolean wasRemoved =
+        state.journal().scaleDown().isPresent() && node.membership().size().is(members.size());
+    boolean isDueForReplacement =
+        members.stream().anyMatch(context.safety()::hasLostVolume)
+            || LostPods.candidates(context.observed(), state).stream()
+                .flatMap(outage -> LostPodChecks.dueAt(context.observed(), state, outage).stream())
+                .anyMatch(due -> !due.isAfter(context.now()));
+    return wasRemoved
+        || isDueForReplacement
+        || state.disruption().refill().filter(Refill::awaitsMigrations).isPresent();
   }
 
   /** A pod's copy of the ConfigMap can be a minute old, so only the annotation proves a hold. */

@@ -1,10 +1,14 @@
 package io.acko.domain.state.dynamicconfig;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ParameterChange;
+import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonValue;
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -82,6 +87,12 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         SortedMap<String, ConfigUpdate> updates =
             ConfigUpdate.of(observed.resource(), observed.spec(), rack, ready);
         for (ObservedPod pod : ready) {
+          if (!updates.containsKey(pod.name())
+              && !from.equals(to)
+              && !pod.runningHash().equals(to)) {
+            higherLimits(observed, applied, rack, pod)
+                .ifPresent(target -> targets.putIfAbsent(pod.name(), target));
+          }
           Optional.ofNullable(updates.get(pod.name()))
               .flatMap(update -> target(observed, revisions, pod, update, to))
               .ifPresent(target -> targets.put(pod.name(), target));
@@ -139,6 +150,43 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
                 !limits.isEmpty() && !List.of(before, desired.hash()).contains(pod.runningHash()))
         .map(pod -> new Target(pod, limits, false, desired.hash()))
         .toList();
+  }
+
+  /**
+   * A pod that restarted before the last edit runs a configuration that the status does not record,
+   * so the edited limits are compared with what it reports. One that it already has stays in the
+   * plan, which would otherwise be rolled back.
+   */
+  private static Optional<Target> higherLimits(
+      ObservedCluster observed, ClusterSpec applied, Rack rack, ObservedPod pod) {
+    if (!(observed.node(pod.name()) instanceof Reading.Known(var node))) {
+      return Optional.empty();
+    }
+    ServerConfig desired = ServerConfig.of(observed.spec(), rack);
+    ConfigChangeSet edit =
+        ServerConfig.of(applied, applied.rackOr(rack))
+            .changeTo(desired, observed.names(), observed.spec());
+    List<DynamicSetting> limits =
+        edit.commands().stream()
+            .flatMap(command -> DynamicSetting.of(command).stream())
+            .filter(setting -> isLimitAndNotLower(setting, node.service().config()))
+            .toList();
+    return limits.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Target(pod, limits, /* avoidsRestart= */ false, desired.hash()));
+  }
+
+  private static boolean isLimitAndNotLower(DynamicSetting setting, RunningConfig config) {
+    if (!(setting.context() instanceof GetConfigContext.Namespace(String name))) {
+      return false;
+    }
+    Optional<String> running =
+        Optional.ofNullable(config.sections().get(RunningConfig.namespace(name)))
+            .flatMap(fields -> setting.in(fields).known());
+    return running.isPresent()
+        && addedRoom(setting.name(), running, Optional.of(setting.value()))
+            .filter(sign -> sign >= 0)
+            .isPresent();
   }
 
   private static Optional<DynamicSetting> limit(
@@ -202,28 +250,42 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** A restart waits for room on the other nodes, so it cannot apply the change that gives it. */
   private static boolean raisesLimit(ParameterChange change) {
-    return switch (change.path().substring(change.path().lastIndexOf(' ') + 1)) {
-      case "stop-writes-used-pct" -> isRaised(change, CapacitySetting.USED_LIMIT.defaultValue());
+    return addedRoom(
+            change.path().substring(change.path().lastIndexOf(' ') + 1),
+            change.before(),
+            change.after())
+        .filter(sign -> sign > 0)
+        .isPresent();
+  }
+
+  /** Returns the sign of the room that a new value adds; empty if the parameter is no limit. */
+  private static Optional<Integer> addedRoom(
+      String name, Optional<String> before, Optional<String> after) {
+    long leastFree = CapacitySetting.AVAILABLE_LIMIT.defaultValue();
+    return switch (name) {
+      case "stop-writes-used-pct" ->
+          compareLimits(before, after, CapacitySetting.USED_LIMIT.defaultValue());
       case "stop-writes-sys-memory-pct" ->
-          isRaised(change, CapacitySetting.SYSTEM_MEMORY_LIMIT.defaultValue());
+          compareLimits(before, after, CapacitySetting.SYSTEM_MEMORY_LIMIT.defaultValue());
       case "evict-used-pct",
           "evict-indexes-memory-pct",
           "indexes-memory-budget",
           "stop-writes-count",
           "stop-writes-size" ->
-          isRaised(change, /* serverDefault= */ 0);
+          compareLimits(before, after, /* serverDefault= */ 0);
       case "stop-writes-avail-pct" ->
-          amount(change.after(), CapacitySetting.AVAILABLE_LIMIT.defaultValue())
-              < amount(change.before(), CapacitySetting.AVAILABLE_LIMIT.defaultValue());
-      default -> false;
+          Optional.of(Long.compare(amount(before, leastFree), amount(after, leastFree)));
+      default -> Optional.empty();
     };
   }
 
-  /** A limit of 0 is disabled. */
-  private static boolean isRaised(ParameterChange change, long serverDefault) {
-    long before = amount(change.before(), serverDefault);
-    long after = amount(change.after(), serverDefault);
-    return before != 0 && (after == 0 || after > before);
+  private static Optional<Integer> compareLimits(
+      Optional<String> before, Optional<String> after, long serverDefault) {
+    LongUnaryOperator unlimitedIfZero = limit -> limit == 0 ? Long.MAX_VALUE : limit;
+    return Optional.of(
+        Long.compare(
+            unlimitedIfZero.applyAsLong(amount(after, serverDefault)),
+            unlimitedIfZero.applyAsLong(amount(before, serverDefault))));
   }
 
   private static long amount(Optional<String> value, long serverDefault) {

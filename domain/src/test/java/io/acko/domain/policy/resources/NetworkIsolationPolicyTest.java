@@ -59,7 +59,7 @@ class NetworkIsolationPolicyTest {
   }
 
   @Test
-  void admitsOnlyTheOperatorToTheAdminPort() {
+  void admitsOnlyTheOperatorAndTheClusterToTheAdminPort() {
     JsonObject spec = body(view(KUBERNETES).withOperatorNamespace("operators")).map("spec");
 
     assertThat(
@@ -68,6 +68,7 @@ class NetworkIsolationPolicyTest {
                 .map(rule -> rule.list("from").maps()))
         .containsExactly(
             List.of(
+                JsonObject.of("podSelector", spec.map("podSelector")),
                 Doc.of(
                     "{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: operators}}}")));
   }

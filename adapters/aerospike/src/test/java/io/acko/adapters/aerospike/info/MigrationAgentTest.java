@@ -125,6 +125,16 @@ class MigrationAgentTest {
   }
 
   @Test
+  void agentThatReplacesAKilledOneRestoresTheSettings() throws IOException {
+    holdWhileAPodIsAway();
+
+    scripts.close();
+    scripts.startAgent(nodeAddress);
+
+    assertThat(node.settled()).isEqualTo(OWN);
+  }
+
+  @Test
   void holdEndsAtItsDeadline() {
     holdWhileAPodIsAway();
 
