@@ -42,8 +42,8 @@ record NamespaceStatusEntry(
         status.warning().map(Reason::text),
         status.records(),
         status.migratingPartitions(),
-        Optional.of(status.diskPeak().copyBytes()).filter(bytes -> bytes > 0),
-        Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes > 0));
+        Optional.of(status.diskPeak().copyBytes()).filter(bytes -> bytes != 0),
+        Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes != 0));
   }
 
   NamespaceStatus toDomain() {
