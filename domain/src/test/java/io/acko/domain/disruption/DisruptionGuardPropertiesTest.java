@@ -183,7 +183,7 @@ class DisruptionGuardPropertiesTest {
 
   /**
    * Shows that every check can fail. The exceptions are covered by the guard, rolling restart, lost
-   * pod, stop-writes and mutating admission tests.
+   * pod, stop-writes, hold and mutating admission tests.
    */
   @Test
   @Tag("full")
@@ -217,7 +217,8 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.CANARY_APPROVED,
             SafetyCheck.LOSS_HISTORY_KNOWN,
             SafetyCheck.ISOLATED_NODE_EMPTY,
-            SafetyCheck.ENOUGH_NODES);
+            SafetyCheck.ENOUGH_NODES,
+            SafetyCheck.HOLD_PREPARED);
   }
 
   /** Filters out the degradations that do not apply to a repair. */

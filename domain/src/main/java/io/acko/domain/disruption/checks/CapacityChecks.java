@@ -9,7 +9,11 @@ import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -126,8 +130,26 @@ public final class CapacityChecks {
         && (hasFullNode || assessment.remedies().isEmpty());
   }
 
+  /** Besides a restart, a new factor or size may have moved records earlier in the change. */
+  private static boolean hasMigratedInThisChange(SafetyContext context) {
+    ClusterStatus status = context.observed().status();
+    Instant stableSince =
+        context
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .map(StableClusterSnapshot::since)
+            .orElse(Instant.MIN);
+    return status.milestones().restartStart().isPresent()
+        || (status.appliedSpec().isPresent()
+            && status
+                .trueCondition(ConditionType.RECONCILING)
+                .filter(change -> change.lastTransitionTime().isBefore(stableSince))
+                .isPresent());
+  }
+
   private static boolean isRecounting(SafetyContext context) {
-    if (context.observed().status().milestones().restartStart().isEmpty()) {
+    if (!hasMigratedInThisChange(context)) {
       return false;
     }
     long nsupSeconds =

@@ -237,7 +237,9 @@ final class PodChecks {
                 pod.name()
                     + " is up to date but not Ready"
                     + problemSuffix(pod)
-                    + "; if this lasts, fix or remove the container that is not ready, or revert the change")
+                    + (pod.isJoining() && pod.problem().isEmpty()
+                        ? ""
+                        : "; if this lasts, fix or remove the container that is not ready, or revert the change"))
         .toList();
   }
 
