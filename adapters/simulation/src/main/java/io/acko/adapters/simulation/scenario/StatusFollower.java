@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.domain.json.JsonObject;
@@ -38,7 +40,7 @@ final class StatusFollower {
   private final SimulationEnvironment env;
   private String previous = "";
   private int ignorablePods;
-  private boolean hasResetCutoff;
+  private boolean wasAtThreshold;
 
   StatusFollower(SimulationEnvironment env) {
     this.env = env;
@@ -73,10 +75,11 @@ final class StatusFollower {
 
   /** Sends each info command that the status advises to one node, until the run ends. */
   void runInfoCommands() {
-    hasResetCutoff |=
-        advisedInfoCommand().filter(text -> text.startsWith("eviction-reset")).isPresent();
-    if (hasResetCutoff) {
-      makeRoomForEvictedRecords();
+    wasAtThreshold |=
+        env.aerospike().mesh().running().stream().anyMatch(StatusFollower::isAtThreshold)
+            || advisedInfoCommand().filter(text -> text.startsWith("eviction-reset")).isPresent();
+    if (wasAtThreshold) {
+      makeRoomForDeadRecords();
     }
     advisedInfoCommand()
         .ifPresent(
@@ -88,8 +91,17 @@ final class StatusFollower {
     env.engine().after(READ_INTERVAL, this::runInfoCommands);
   }
 
-  /** Without the cutoff, a cold start loads the evicted records again. */
-  private void makeRoomForEvictedRecords() {
+  private static boolean isAtThreshold(Server server) {
+    return server.namespaces().stream()
+        .anyMatch(
+            data -> {
+              long threshold = server.setting(data.namespace(), "storage-engine.evict-used-pct");
+              return threshold > 0 && StorageUsage.of(server, data).usedShare() >= threshold;
+            });
+  }
+
+  /** A disk that was filled to the threshold keeps the records that were removed since. */
+  private void makeRoomForDeadRecords() {
     Optional<String> percent = blocked().flatMap(blocked -> find(THRESHOLD, blocked.message()));
     if (percent.isPresent()) {
       env.user()
