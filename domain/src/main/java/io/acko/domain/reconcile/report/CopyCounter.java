@@ -208,7 +208,9 @@ final class CopyCounter {
   private List<String> uncountedServers(StableClusterSnapshot stable) {
     return observed.pods().stream()
         .filter(pod -> !servers.containsKey(pod.name()) && !pod.terminating())
-        .filter(pod -> mayHaveServed(pod, stable))
+        .filter(
+            pod ->
+                mayHaveServed(pod, stable) || RestartHistory.lostAgain(input).contains(pod.name()))
         .map(ObservedPod::name)
         .toList();
   }

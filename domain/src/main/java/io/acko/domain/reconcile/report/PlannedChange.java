@@ -8,12 +8,10 @@ import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.MigrationStatus;
-import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +43,7 @@ final class PlannedChange {
   /** Returns whether every node that has left was meant to, and no server has failed since. */
   boolean explainsAllAbsences() {
     return state.lostNodes().keySet().stream().allMatch(state::hasLeftAsPlanned)
-        && input.before().restarts().stream().noneMatch(this::wasLostAgain)
+        && RestartHistory.lostAgain(input).isEmpty()
         // A node that is split off stays ready and responds, so it is not listed as lost.
         && podProblems.stream().noneMatch(problem -> problem.reason() == Reason.MEMBER_SPLIT)
         && input.observed().pods().stream().noneMatch(PlannedChange::hasFailed);
@@ -103,27 +101,6 @@ final class PlannedChange {
     Instant lastProgress =
         migration.map(MigrationStatus::lastChecked).filter(start::isBefore).orElse(start);
     return Optional.of(lastProgress.plus(OVERDUE_AFTER));
-  }
-
-  /** The replacement of an absent pod may have taken writes before someone deleted it. */
-  private boolean wasLostAgain(PodRestart restart) {
-    LostNode lost = state.lostNodes().get(restart.pod());
-    if (lost == null || lost.pod().equals(restart.uid()) || state.lastStable().isEmpty()) {
-      return false;
-    }
-    boolean isRecent =
-        !restart.at().isBefore(state.lastStable().get().since().truncatedTo(ChronoUnit.SECONDS));
-    boolean exists =
-        input
-            .observed()
-            .pod(restart.pod())
-            .filter(pod -> pod.uid().equals(restart.uid()))
-            .isPresent();
-    boolean wasPlanned =
-        input.observed().wasEvicted(restart.uid())
-            || state.journal().entries().stream()
-                .anyMatch(entry -> entry.pods().containsValue(restart.uid()));
-    return isRecent && !exists && !wasPlanned;
   }
 
   private boolean delaysReturn(Problem problem) {

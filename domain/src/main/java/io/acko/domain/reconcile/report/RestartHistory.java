@@ -8,7 +8,9 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.LostNode;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
@@ -54,6 +56,38 @@ final class RestartHistory {
     }
     all.addAll(history.before.restarts());
     return all.stream().limit(MAX_ENTRIES).toList();
+  }
+
+  /**
+   * Returns the lost nodes whose replacement someone has deleted too. It may have taken writes, and
+   * after a forced deletion it may still run.
+   */
+  static List<String> lostAgain(StatusInput input) {
+    return input.before().restarts().stream()
+        .filter(restart -> wasLostAgain(input, restart))
+        .map(PodRestart::pod)
+        .toList();
+  }
+
+  private static boolean wasLostAgain(StatusInput input, PodRestart restart) {
+    DisruptionState state = input.operatorState().disruption();
+    LostNode lost = state.lostNodes().get(restart.pod());
+    if (lost == null || lost.pod().equals(restart.uid()) || state.lastStable().isEmpty()) {
+      return false;
+    }
+    boolean isRecent =
+        !restart.at().isBefore(state.lastStable().get().since().truncatedTo(ChronoUnit.SECONDS));
+    boolean exists =
+        input
+            .observed()
+            .pod(restart.pod())
+            .filter(pod -> pod.uid().equals(restart.uid()))
+            .isPresent();
+    boolean wasPlanned =
+        input.observed().wasEvicted(restart.uid())
+            || state.journal().entries().stream()
+                .anyMatch(entry -> entry.pods().containsValue(restart.uid()));
+    return isRecent && !exists && !wasPlanned;
   }
 
   private Optional<PodRestart> restart(ObservedPod pod) {

@@ -51,6 +51,7 @@ class ProductionScenarioTest {
     "a scale-down follows a truncation, short, 1200431",
     "a drain follows a scale-down to two pods, short, 1200595",
     "the replacement of an evicted pod is killed, short, 1200493",
+    "a replacement that ran alone is deleted by force, chaos, 1300602",
     "a disk was filled to the threshold before a truncation, reverts, 1300427",
     "a restart follows a lower factor before the recount, routine, 1300290",
     "a limit is raised twice during a rollout, routine, 25",
