@@ -79,7 +79,7 @@ class MigrationHoldScenarioTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Auto,4", "Fast,8", "Unchanged,0"})
+  @CsvSource({"Auto,3", "Fast,8", "Unchanged,0"})
   @Tag("full")
   void upgradeWithRoomOnlyChangesTheSpeed(String speed, int threadsSet) {
     spec.migrationSpeed(speed);
