@@ -9,14 +9,12 @@ import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,22 +128,19 @@ public final class CapacityChecks {
         && (hasFullNode || assessment.remedies().isEmpty());
   }
 
-  /** Besides a restart, a new factor or size may have moved records earlier in the change. */
+  /** A new replication factor moves records before the first restart. */
   private static boolean hasMigratedInThisChange(SafetyContext context) {
-    ClusterStatus status = context.observed().status();
-    Instant stableSince =
-        context
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .map(StableClusterSnapshot::since)
-            .orElse(Instant.MIN);
-    return status.milestones().restartStart().isPresent()
-        || (status.appliedSpec().isPresent()
-            && status
-                .trueCondition(ConditionType.RECONCILING)
-                .filter(change -> change.lastTransitionTime().isBefore(stableSince))
-                .isPresent());
+    if (context.observed().status().milestones().restartStart().isPresent()) {
+      return true;
+    }
+    Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
+    return context.observed().resource().appliedSpec().stream()
+        .flatMap(applied -> ReplicationFactors.of(applied).byNamespace().entrySet().stream())
+        .anyMatch(
+            factor ->
+                !factor
+                    .getValue()
+                    .equals(desired.getOrDefault(factor.getKey(), factor.getValue())));
   }
 
   private static boolean isRecounting(SafetyContext context) {
