@@ -75,6 +75,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + "swarm (all fault types), short (one minute of swarm), chaos (swarm with "
               + "slow migrations), spec-fuzz (valid and invalid spec changes), "
               + "reverts (edits that cannot complete), "
+              + "mistakes (a wrong value in any field, then its correction), "
               + "deletes (refill restarts under faults), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();

@@ -20,6 +20,8 @@ public enum SimulationProfile {
   SPEC_FUZZ,
   /** Edits that cannot complete and are reverted. */
   REVERTS,
+  /** A mistake in any field, which is reverted or corrected. */
+  MISTAKES,
   /** Scheduled backups and restores through disasters. */
   BACKUPS,
   /** A fixed sequence of changes without faults. */
@@ -38,6 +40,7 @@ public enum SimulationProfile {
       case CHAOS -> Scenario.chaos(seed);
       case SPEC_FUZZ -> Scenario.specFuzz(seed);
       case REVERTS -> Scenario.of(Scenario.Profile.REVERTS, seed);
+      case MISTAKES -> Scenario.of(Scenario.Profile.MISTAKES, seed);
       case BACKUPS -> Scenario.of(Scenario.Profile.BACKUPS, seed);
       case ROUTINE -> Scenario.of(Scenario.Profile.ROUTINE, seed);
       case BASIC -> Scenario.basic(seed);

@@ -98,7 +98,7 @@ final class Kubelet implements StoreChange.Listener {
       end(pod);
     } else if (!pod.pod().node().isEmpty() && begun.add(pod.uid().text())) {
       Duration pull = random.between(Duration.ofMillis(500), Duration.ofSeconds(15));
-      engine.after(pull, () -> initialize(pod, engine.now()));
+      engine.after(pull, () -> mount(pod));
     } else if (isGated(pod) && !pod.pod().nodeUnreachable()) {
       updateReadiness(pod);
     } else if (isGateClosed(pod) != isGateClosed(change.before())) {
@@ -111,6 +111,16 @@ final class Kubelet implements StoreChange.Listener {
     PodState updated = pod.pod().probed(pod.pod().containersReady(), true, engine.now());
     if (updated.ready() != pod.pod().ready() && pod.unpullableContainer().isEmpty()) {
       update(pod, _ -> updated);
+    }
+  }
+
+  /** A pod whose volume has no source stays in ContainerCreating. */
+  private void mount(StoredObject seen) {
+    if (seen.mountsAbsentObject()) {
+      living(seen)
+          .ifPresent(pod -> update(pod, state -> state.unreadySince(Optional.of(pod.createdAt()))));
+    } else {
+      initialize(seen, engine.now());
     }
   }
 
@@ -185,10 +195,14 @@ final class Kubelet implements StoreChange.Listener {
             });
   }
 
+  /** Whether the image of the server, or of an init container before it, cannot be pulled. */
   private static boolean lacksServerImage(StoredObject pod) {
     return pod.unpullableContainer()
-        .flatMap(container -> container.text("name"))
-        .equals(Optional.of(ObjectNames.SERVER_CONTAINER));
+        .filter(
+            container ->
+                container.has("name", ObjectNames.SERVER_CONTAINER)
+                    || pod.spec().objects("initContainers").anyMatch(container::equals))
+        .isPresent();
   }
 
   private Optional<ContainerExit> endsAtOnce(StoredObject pod) {

@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Quantity;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,9 @@ public record NodeCapacity(int pods, Optional<String> taint) {
   /** A zone without Kubernetes nodes. Every other zone has all nodes. */
   public static final String EMPTY_ZONE = "empty-zone";
 
+  /** What one container can request at most. */
+  private static final Map<String, String> ALLOCATABLE = Map.of("cpu", "128", "memory", "1Ti");
+
   public static NodeCapacity tainted(String key) {
     return new NodeCapacity(DEFAULT.pods, Optional.of(key));
   }
@@ -29,7 +34,18 @@ public record NodeCapacity(int pods, Optional<String> taint) {
   boolean fits(JsonObject spec, long others) {
     return others < pods
         && !requiresEmptyZone(spec)
+        && !isTooLarge(spec)
         && taint.stream().allMatch(key -> tolerates(spec, key));
+  }
+
+  private static boolean isTooLarge(JsonObject spec) {
+    return spec.objects("containers")
+        .flatMap(one -> one.map("resources").map("requests").texts().entrySet().stream())
+        .anyMatch(
+            request ->
+                Quantity.isLarger(
+                    request.getValue(),
+                    ALLOCATABLE.getOrDefault(request.getKey(), request.getValue())));
   }
 
   private static boolean requiresEmptyZone(JsonObject spec) {

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.SortedSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
@@ -62,6 +64,18 @@ public final class SimulatedKubernetes {
     store.listen(claims);
     store.listen(scheduler);
     store.listen(kubelet);
+    store.admit((_, key, object) -> absentReference(key, object));
+  }
+
+  /** The admission plugins ServiceAccount and Priority forbid a pod that names a missing one. */
+  private static Optional<WriteResponse.Rejected> absentReference(
+      ObjectKey key, JsonObject object) {
+    return Stream.of("serviceAccountName", "priorityClassName")
+        .filter(
+            field ->
+                key.kind().equals(Kinds.POD) && object.map("spec").has(field, StoredObject.ABSENT))
+        .map(field -> WriteResponse.Rejected.because(403, "Forbidden", field + " was not found"))
+        .findFirst();
   }
 
   public ObjectStore store() {

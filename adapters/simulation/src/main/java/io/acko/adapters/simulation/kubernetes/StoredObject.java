@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoredObject {
   /** The image prefix of a registry from which nothing can be pulled. */
   public static final String EMPTY_REGISTRY = "absent.example/";
+
+  /** The name of a Secret, ConfigMap, service account or priority class that does not exist. */
+  public static final String ABSENT = "absent";
 
   private final ObjectKey key;
   private final Uid uid;
@@ -247,9 +251,19 @@ public final class StoredObject {
 
   /** Returns the first container of this pod whose image is in {@link #EMPTY_REGISTRY}. */
   public Optional<JsonObject> unpullableContainer() {
-    return spec().list("containers").maps().stream()
+    return Stream.concat(spec().objects("containers"), spec().objects("initContainers"))
         .filter(one -> MutatingAdmission.requestedImage(one).startsWith(EMPTY_REGISTRY))
         .findFirst();
+  }
+
+  /** Returns whether this pod has a volume from an {@link #ABSENT} Secret or ConfigMap. */
+  boolean mountsAbsentObject() {
+    return spec()
+        .objects("volumes")
+        .anyMatch(
+            volume ->
+                volume.map("secret").has("secretName", ABSENT)
+                    || volume.map("configMap").has("name", ABSENT));
   }
 
   /** Returns whether this is a preflight pod, which holds no data and belongs to no StatefulSet. */

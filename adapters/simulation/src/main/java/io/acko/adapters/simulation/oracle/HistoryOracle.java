@@ -89,6 +89,14 @@ public final class HistoryOracle implements Oracle, MeshListener {
     return lostWrites;
   }
 
+  /** Reports any lost write, even one that has an exemption. */
+  public void requireNoLoss() {
+    if (lostWrites) {
+      violations.report(
+          this, "writes were lost without a fault or consent: " + exemptions.counts());
+    }
+  }
+
   /** Returns whether a node has failed or was isolated since the cluster was last complete. */
   boolean hasFault() {
     return incident.filter(Incident::hasFault).isPresent();

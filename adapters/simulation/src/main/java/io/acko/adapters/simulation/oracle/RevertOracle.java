@@ -33,4 +33,9 @@ public final class RevertOracle implements Oracle {
     rest.removeAll(others);
     return rest;
   }
+
+  /** Reports that the webhook does not let the user take a change back. */
+  public void reportDenial(String errors) {
+    violations.report(this, "the revert was denied: " + errors);
+  }
 }

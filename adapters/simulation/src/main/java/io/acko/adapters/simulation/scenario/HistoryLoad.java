@@ -52,6 +52,10 @@ final class HistoryLoad {
     return history.hasLostWrites();
   }
 
+  void requireNoLoss() {
+    history.requireNoLoss();
+  }
+
   /** Starts once the cluster is ready, as an application that waits for it does. */
   void beginWhenReady() {
     if (env.user().isInPhase(ClusterPhase.COMPLETED)) {

@@ -103,7 +103,7 @@ public record Scenario(
       case ROUTINE ->
           new Scenario(seed, profile, Optional.of(CrashPlan.NEVER))
               .withServers(RoutineWorkload.servers(new Seed(seed)));
-      case REVERTS, BACKUPS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
+      case REVERTS, MISTAKES, BACKUPS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
       case ROLL,
           ROLL_WITH_PVCS,
           GROW,
@@ -176,7 +176,8 @@ public record Scenario(
   boolean isFaultFree() {
     boolean injectsFaults =
         switch (profile) {
-          case SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY, REVERTS, DELETES, BACKUPS -> true;
+          case SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY, REVERTS, MISTAKES, DELETES, BACKUPS ->
+              true;
           default -> false;
         };
     // The crash sweeps inject their faults into single changes with a setup hook.
@@ -203,6 +204,8 @@ public record Scenario(
     DURABILITY,
     /** Edits that cannot complete on the available Kubernetes nodes and are reverted. */
     REVERTS,
+    /** A mistake in any field, which is reverted or corrected. */
+    MISTAKES,
     /** Refill restarts on PVCs under faults, with client writes, deletes and truncations. */
     DELETES,
     /** Scheduled backups and restores through disasters. */

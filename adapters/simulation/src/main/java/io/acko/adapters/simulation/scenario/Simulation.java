@@ -103,12 +103,18 @@ public final class Simulation implements OperatorListener {
     // The routine workload chooses its client, and when to follow advice.
     if (scenario.profile() != Profile.ROUTINE) {
       load.beginWhenReady();
+    }
+    boolean onlyEdits = scenario.profile() == Profile.MISTAKES;
+    boolean runsCommands = scenario.profile() != Profile.ROUTINE && !onlyEdits;
+    if (runsCommands) {
       user.runInfoCommands();
     }
     checkAlarms();
     runWorkload(load);
-    user.deleteStalePvcs();
-    user.decideScaleDowns(load::hasLostWrites);
+    if (!onlyEdits) {
+      user.deleteStalePvcs();
+      user.decideScaleDowns(load::hasLostWrites);
+    }
     stopFaults();
     env.engine().run(RECONCILE_TIME);
     // The deadline includes the breaker's delay, so that has to be in the status first.
@@ -117,13 +123,16 @@ public final class Simulation implements OperatorListener {
     oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
     settle();
     // Faults can delay the advice until now, and the cluster is not idle while the user follows it.
-    if (scenario.profile() != Profile.ROUTINE && user.advisedInfoCommand().isPresent()) {
+    if (runsCommands && user.advisedInfoCommand().isPresent()) {
       env.engine().runUntil(() -> user.advisedInfoCommand().isEmpty(), SETTLING);
       oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
       settle();
     }
     requireQuiet();
     writes.requireAll();
+    if (onlyEdits) {
+      load.requireNoLoss();
+    }
     oracles.requireRuntimeConfig(env);
     oracles.ended();
     endState = EndState.of(env.kubernetes().store());
@@ -156,6 +165,7 @@ public final class Simulation implements OperatorListener {
       case ROUTINE -> RoutineWorkload.run(env, load, oracles);
       case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
       case REVERTS -> RevertWorkload.run(env, load);
+      case MISTAKES -> MistakeWorkload.run(env, load, oracles.revert());
       case DELETES -> {
         oracles.checkMetadata(env);
         DeletesWorkload.run(env, load);
@@ -185,6 +195,7 @@ public final class Simulation implements OperatorListener {
   private boolean isBrief() {
     return scenario.profile() == Profile.SHORT
         || scenario.profile() == Profile.REVERTS
+        || scenario.profile() == Profile.MISTAKES
         || scenario.profile() == Profile.DELETES
         || scenario.profile() == Profile.ROUTINE;
   }

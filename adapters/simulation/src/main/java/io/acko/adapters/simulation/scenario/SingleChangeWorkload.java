@@ -61,7 +61,17 @@ final class SingleChangeWorkload {
       case INVALID_SPEC_REVERTED -> specBuilder.enterprise(true);
       case PAUSED_CHANGE -> specBuilder.paused(true).image("aerospike:ce-8.1.2.0");
       case HIBERNATION -> specBuilder.hibernated(true);
-      case BASIC, SWARM, SHORT, CHAOS, SPEC_FUZZ, REVERTS, DURABILITY, DELETES, BACKUPS, ROUTINE ->
+      case BASIC,
+          SWARM,
+          SHORT,
+          CHAOS,
+          SPEC_FUZZ,
+          REVERTS,
+          MISTAKES,
+          DURABILITY,
+          DELETES,
+          BACKUPS,
+          ROUTINE ->
           throw new IllegalArgumentException(change.name());
     }
   }

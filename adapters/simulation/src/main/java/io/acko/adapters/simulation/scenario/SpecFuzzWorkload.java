@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
+import io.acko.adapters.simulation.scenario.driver.InvalidEdit;
 import java.time.Duration;
 
 /**
@@ -35,7 +36,7 @@ final class SpecFuzzWorkload {
     SwarmFaults faults = new SwarmFaults(engine.seed(), env.faultScheduler());
     faults.stop();
     env.kubernetes().api().add(faults);
-    env.kubernetes().setPodBehavior(fuzzer);
+    env.kubernetes().setPodBehavior(InvalidEdit.POD_BEHAVIOR);
     env.operator().start();
     fuzzer.begin();
     if (random.happens(0.7)) {

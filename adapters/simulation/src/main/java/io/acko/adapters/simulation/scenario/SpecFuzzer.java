@@ -5,7 +5,6 @@ import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.driver.FieldValues;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
@@ -18,11 +17,10 @@ import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.state.scaleup.StalePvcCheck;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Makes random edits to a cluster and its template. */
-final class SpecFuzzer implements PodBehavior {
+final class SpecFuzzer {
   private static final FieldValues FIELD_VALUES = new FieldValues();
   private static final int MAX_AT_ONCE = 4;
   private static final int MAX_IN_A_ROW = 4;
@@ -270,17 +268,5 @@ final class SpecFuzzer implements PodBehavior {
     } else if (env.user().cluster().orElseThrow().terminating()) {
       engine.after(Duration.ofMillis(500), this::applyWhenGone);
     }
-  }
-
-  @Override
-  public boolean crashes(StoredObject pod) {
-    return pod.key().kind().equals(Kinds.POD)
-        && pod.spec().list("containers").maps().stream()
-            .anyMatch(one -> one.text("image").equals(Optional.of(InvalidEdit.BAD_IMAGE)));
-  }
-
-  @Override
-  public boolean passesProbes(StoredObject pod) {
-    return true;
   }
 }

@@ -41,6 +41,7 @@ class CrashDuringChangeTest {
         "CHAOS",
         "SPEC_FUZZ",
         "REVERTS",
+        "MISTAKES",
         "DURABILITY",
         "DELETES",
         "BACKUPS",

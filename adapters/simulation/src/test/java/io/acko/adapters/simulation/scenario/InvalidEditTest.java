@@ -3,8 +3,6 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.PodBehavior;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.driver.FieldValues;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.adapters.simulation.scenario.driver.InvalidEdit;
@@ -31,7 +29,7 @@ class InvalidEditTest {
   private final ResourceFixtures fixtures = new ResourceFixtures(env);
 
   private void begin() {
-    env.kubernetes().setPodBehavior(new BadImageCrashes());
+    env.kubernetes().setPodBehavior(InvalidEdit.POD_BEHAVIOR);
     fixtures.begin(INITIAL_SPEC);
     env.operator().start();
     awaitCompleted();
@@ -112,18 +110,5 @@ class InvalidEditTest {
 
     oracles.ended();
     assertThat(oracles.violations().all()).isEmpty();
-  }
-
-  private record BadImageCrashes() implements PodBehavior {
-    @Override
-    public boolean crashes(StoredObject pod) {
-      return pod.spec().list("containers").maps().stream()
-          .anyMatch(one -> one.text("image").equals(Optional.of(InvalidEdit.BAD_IMAGE)));
-    }
-
-    @Override
-    public boolean passesProbes(StoredObject pod) {
-      return true;
-    }
   }
 }

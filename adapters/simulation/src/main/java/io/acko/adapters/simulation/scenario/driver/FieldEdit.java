@@ -7,9 +7,11 @@ import io.acko.domain.json.FieldPath.Step;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Sets one field of an object.
@@ -22,6 +24,20 @@ public record FieldEdit(String path, JsonValue value) {
   /** Returns the edited object, creating missing parents. */
   public JsonObject applyTo(JsonObject object) {
     return put(object, FieldPath.parse(path).steps()).asMap();
+  }
+
+  static JsonObject applyAll(List<FieldEdit> edits, JsonObject object) {
+    JsonObject changed = object;
+    for (FieldEdit edit : edits) {
+      changed = edit.applyTo(changed);
+    }
+    return changed;
+  }
+
+  static String describe(List<FieldEdit> edits) {
+    return edits.stream()
+        .map(edit -> edit.path() + " = " + JsonPrinter.print(edit.value()))
+        .collect(Collectors.joining(", "));
   }
 
   private JsonValue put(JsonValue at, List<Step> steps) {

@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.scenario.driver;
 
 import io.acko.domain.json.JsonObject;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * An alternative value for one field.
@@ -19,21 +18,11 @@ public record FieldVariation(
 
   /** Returns the object with the edits applied. */
   public JsonObject applyTo(JsonObject object) {
-    JsonObject changed = object;
-    for (FieldEdit put : edits) {
-      changed = put.applyTo(changed);
-    }
-    return changed;
+    return FieldEdit.applyAll(edits, object);
   }
 
   @Override
   public String toString() {
-    return leaf.name()
-        + " ("
-        + initialSpec.name()
-        + ") "
-        + edits.stream()
-            .map(put -> put.path() + " = " + io.acko.domain.json.JsonPrinter.print(put.value()))
-            .collect(Collectors.joining(", "));
+    return leaf.name() + " (" + initialSpec.name() + ") " + FieldEdit.describe(edits);
   }
 }

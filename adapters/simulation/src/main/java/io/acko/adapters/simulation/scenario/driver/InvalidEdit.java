@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.scenario.driver;
 
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -26,8 +28,21 @@ public enum InvalidEdit {
   INVALID_DURATION,
   INVALID_PARAMETER_VALUE;
 
-  /** An image that scenarios make crash at startup. */
-  public static final String BAD_IMAGE = "aerospike:ce-8.1.2.13-broken";
+  private static final String BAD_IMAGE = "aerospike:ce-8.1.2.13-broken";
+
+  /** Makes the pods with the image of {@link #CRASHING_IMAGE} crash at startup. */
+  public static final PodBehavior POD_BEHAVIOR =
+      new PodBehavior() {
+        @Override
+        public boolean crashes(StoredObject pod) {
+          return pod.spec().objects("containers").anyMatch(one -> one.has("image", BAD_IMAGE));
+        }
+
+        @Override
+        public boolean passesProbes(StoredObject pod) {
+          return true;
+        }
+      };
 
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
 

@@ -4,8 +4,8 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Maps seeds to profiles. Of 20 seeds, 10 are short, 3 are swarm, and durability, chaos, spec-fuzz,
- * reverts, deletes, backups and routine get one each.
+ * Maps seeds to profiles. Of 20 seeds, 9 are short, 3 are swarm, and durability, chaos, spec-fuzz,
+ * reverts, mistakes, deletes, backups and routine get one each.
  */
 public final class ProfileMix {
   private static final int OF = 20;
@@ -28,6 +28,7 @@ public final class ProfileMix {
       case 8 -> Profile.DELETES;
       case 9 -> Profile.BACKUPS;
       case 10 -> Profile.ROUTINE;
+      case 11 -> Profile.MISTAKES;
       default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }

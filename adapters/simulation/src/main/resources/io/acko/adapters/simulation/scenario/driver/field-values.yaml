@@ -11,6 +11,8 @@
 #   at: where to set the value (default: the path, with [0] for each [])
 #   with: other fields that must change for the value to be valid or to take effect
 #   stays: the values that cannot be reverted
+# mistakes: by scene, plausible wrong values that the profile "mistakes" cannot derive. The simulated
+#   world has nothing that is called "absent", and no Kubernetes node in "empty-zone".
 scenes:
   plain:
     spec:
@@ -392,3 +394,79 @@ values:
     stays: [*larger]
   template.spec.storage.storageClassName: {scene: templated-storage, to: [slow]}
   template.spec.storage.volumeMode: {scene: templated-storage, to: [Block]}
+
+mistakes:
+  plain:
+    - {spec.image: "absent.example/aerospike:ce-8.1.1.1"}
+    - {spec.image: "absent.example/aerospike:ce-8.1.1.9"}
+    - {spec.image: "aerospike:ce-8.1.2.13-broken"}
+    - {spec.image: "aerospike:ce-8.0.0.1"}
+    - {spec.image: "aerospike:ce-8.2.0.0"}
+    - {spec.size: 1}
+    - {spec.size: 2}
+    - {spec.size: 5}
+    - {spec.size: 1, "spec.aerospikeConfig.namespaces[0].replication-factor": 1}
+    - {spec.podSpec.nodeSelector: {zone: empty-zone}}
+    - {spec.podSpec.nodeSelector: {zone: empty-zone}, spec.size: 4}
+    - spec.podSpec.affinity: &nowhere
+        nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [empty-zone]}]}]}}
+    - {spec.k8sNodeBlockList: [host-a, host-b, host-c, host-d, host-e, host-f, host-g, host-h]}
+    - {spec.podSpec.aerospikeContainer.resources: {requests: {cpu: "500"}}}
+    - {spec.podSpec.aerospikeContainer.resources: {requests: {memory: 6Ti}, limits: {memory: 6Ti}}}
+    - {spec.podSpec.aerospikeContainer.resources: {limits: {memory: 6Mi}}}
+    - {spec.podSpec.serviceAccountName: absent}
+    - {spec.podSpec.priorityClassName: absent}
+    - {spec.podSpec.sidecars: [{name: extra, image: "absent.example/extra:1"}]}
+    - {spec.podSpec.initContainers: [{name: extra, image: "absent.example/extra:1"}]}
+    - {spec.monitoring: {enabled: true, exporterImage: "absent.example/exporter:1"}}
+    - {spec.templateRef.name: absent}
+    - {spec.rackConfig.racks: [{id: 1}]}
+    - {spec.rackConfig.racks: [{id: 1, zone: empty-zone}]}
+    - {spec.aerospikeConfig.service.cluster-name: dmeo}
+    - {spec.aerospikeConfig.service.proto-fd-max: 1500000}
+    - {spec.aerospikeConfig.service.min-cluster-size: 4}
+    - {spec.aerospikeConfig.service.work-directory: /absent}
+    - {spec.aerospikeConfig.logging: [{name: /absent/server.log, context: any info}]}
+    - {spec.aerospikeConfig.network.service.address: 192.0.2.1}
+    - {spec.aerospikeConfig.network.service.port: 3300}
+    - {spec.aerospikeConfig.network.fabric.port: 3301}
+    - {spec.aerospikeConfig.network.heartbeat.port: 3302}
+    - {"spec.aerospikeConfig.namespaces[0].name": tset}
+    - {"spec.aerospikeConfig.namespaces[0].replication-factor": 1}
+    - {"spec.aerospikeConfig.namespaces[0].replication-factor": 3}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine": {type: memory, data-size: 536870912}}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine": {type: memory, data-size: 107374182400}}
+    - {"spec.aerospikeConfig.namespaces[1]": {name: extra, replication-factor: 2, storage-engine: {type: memory, data-size: 1073741824}}}
+  two-namespaces:
+    - {"spec.aerospikeConfig.namespaces[1].name": ohter}
+  racks:
+    - {spec.rackConfig: null}
+    - {spec.rackConfig.racks: [{id: 1}]}
+    - {spec.rackConfig.racks: [{id: 2}, {id: 1}]}
+    - {"spec.rackConfig.racks[1].id": 22}
+    - {"spec.rackConfig.racks[0].zone": empty-zone}
+    - {"spec.rackConfig.racks[0].podSpec.affinity": *nowhere}
+    - {"spec.rackConfig.racks[2]": {id: 3, zone: empty-zone}}
+  storage:
+    - {"spec.storage.volumes[0].source.persistentVolume.storageClass": absent}
+    - {"spec.storage.volumes[0].source.persistentVolume.size": 1Gi}
+    - {"spec.storage.volumes[0].source.persistentVolume.size": 100Gi}
+    - {"spec.storage.volumes[0].source": {emptyDir: {}}}
+    - {"spec.storage.volumes[0].name": dtaa}
+    - {"spec.storage.volumes[0].aerospike.path": /opt/aerospike/dtaa}
+    - {"spec.storage.volumes[0].aerospike.subPath": part}
+    - {"spec.storage.volumes[1].source": {secret: {secretName: absent}}}
+    - {"spec.storage.volumes[1].source": {configMap: {name: absent}}}
+    - {"spec.aerospikeConfig.namespaces[0].name": tset}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine.file": /opt/aerospike/data/tset.dat}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine.file": /opt/aerospike/data/absent/test.dat}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine.file": /opt/aerospike/scratch/test.dat}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine.filesize": 214748364}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine.filesize": 4294967296}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine.filesize": 21474836480}
+    - {"spec.aerospikeConfig.namespaces[0].storage-engine": {type: memory, data-size: 1073741824}}
+  rack-storage:
+    - {"spec.rackConfig.racks[0].storage.volumes[0].source.persistentVolume.storageClass": absent}
+  templated:
+    - {spec.templateRef.name: absent}
+    - {spec.overrides.image: "absent.example/aerospike:ce-8.1.1.1"}

@@ -118,7 +118,9 @@ class SeedRunnerTest {
         .isEqualTo(
             Map.of(
                 Profile.SHORT,
-                10L,
+                9L,
+                Profile.MISTAKES,
+                1L,
                 Profile.ROUTINE,
                 1L,
                 Profile.BACKUPS,
