@@ -1,11 +1,13 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.tracking.DataLossDetector;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Copies;
 import io.acko.domain.status.DisruptionState;
@@ -35,11 +37,13 @@ final class CopyCounter {
   private final StatusInput input;
   private final ObservedCluster observed;
   private final DisruptionState state;
+  private final Optional<ClusterSpec> applied;
 
   /** The servers that have a partition map, by pod. One that is still starting has none. */
   private final SortedMap<String, AerospikeNodeInfo> servers = new TreeMap<>();
 
-  private CopyCounter(StatusInput input) {
+  private CopyCounter(StatusInput input, Optional<ClusterSpec> applied) {
+    this.applied = applied;
     this.input = input;
     observed = input.inEffect();
     state = input.operatorState().disruption();
@@ -55,14 +59,16 @@ final class CopyCounter {
   /**
    * Returns the copies by namespace; none before the cluster was first stable, or while it
    * hibernates.
+   *
+   * @param applied the applied spec of the status that gets the result
    */
-  static SortedMap<String, Copies> of(StatusInput input) {
+  static SortedMap<String, Copies> of(StatusInput input, Optional<JsonObject> applied) {
     SortedMap<String, Copies> all = new TreeMap<>();
     Optional<StableClusterSnapshot> stable = input.operatorState().disruption().lastStable();
     if (stable.isEmpty() || input.operatorState().hibernation().isPresent()) {
       return all;
     }
-    CopyCounter counter = new CopyCounter(input);
+    CopyCounter counter = new CopyCounter(input, applied.map(ClusterSpec::read));
     Set<String> namespaces = new TreeSet<>(stable.get().storage().replicas().keySet());
     counter
         .servers
@@ -233,7 +239,7 @@ final class CopyCounter {
       return Copies.Medium.MEMORY;
     }
     boolean ephemeral =
-        Stream.concat(Stream.of(observed.spec()), observed.resource().appliedSpec().stream())
+        Stream.concat(Stream.of(observed.spec()), applied.stream())
             .distinct()
             .anyMatch(
                 spec ->

@@ -74,7 +74,7 @@ public record StatusCalculator(String operatorVersion) {
     ClusterStatus next =
         ClusterStatus.builder()
             .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
-            .copies(CopyCounter.of(input))
+            .copies(CopyCounter.of(input, applied))
             .phase(Optional.of(phase.phase()))
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())

@@ -145,7 +145,14 @@ public record DesiredRevision(
     if (!pod.revision().configHash().equals(configHash) || pod.hasLostSettings()) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
-    return hasPodSpecOf(pod) ? Optional.empty() : Optional.of(RestartReason.POD_SPEC_CHANGED);
+    return hasPodSpecOf(pod) && !waitsWithOtherBlockList(pod)
+        ? Optional.empty()
+        : Optional.of(RestartReason.POD_SPEC_CHANGED);
+  }
+
+  /** The hash omits the block list, which matters to a pod only until it is scheduled. */
+  private boolean waitsWithOtherBlockList(ObservedPod pod) {
+    return pod.nodeName().isEmpty() && !blockedNodes.equals(pod.revision().blockedNodes());
   }
 
   /**

@@ -65,6 +65,19 @@ public final class SimulatedKubernetes {
     store.listen(scheduler);
     store.listen(kubelet);
     store.admit((_, key, object) -> absentReference(key, object));
+    store.admit((_, _, object) -> malformedPodSpec(object));
+  }
+
+  /** Stands for all validation of pods and pod templates that the operator does not repeat. */
+  private static Optional<WriteResponse.Rejected> malformedPodSpec(JsonObject object) {
+    JsonObject spec = object.map("spec");
+    boolean malformed =
+        Stream.of(spec, spec.map("template").map("spec"))
+            .flatMap(pod -> pod.objects("tolerations"))
+            .anyMatch(one -> one.text("key").orElse("").contains(" "));
+    return malformed && !object.has("kind", Kinds.CLUSTER)
+        ? Optional.of(WriteResponse.Rejected.because(422, "Invalid", "tolerations: Invalid value"))
+        : Optional.empty();
   }
 
   /** The admission plugins ServiceAccount and Priority forbid a pod that names a missing one. */

@@ -38,6 +38,9 @@ final class MistakeWorkload {
   private static final String ACTOR = "mistake";
   private static final String HIBERNATED = "spec.lifecycle.hibernated";
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
+  private static final FieldEdit NEW_FILE =
+      new FieldEdit(
+          NAMESPACES + "[0].storage-engine.file", JsonValue.of("/opt/aerospike/data/new.dat"));
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Duration LONGEST_MISTAKE = Duration.ofMinutes(12);
@@ -222,7 +225,8 @@ final class MistakeWorkload {
     boolean mayStay = tookEffect && IrreversibleEdit.mayStay(mistake, moment == Moment.CREATION);
     if (mayStay && (denial.isPresent() || isRefusedByOperator())) {
       engine.addTrace("user", "keeps", mistake.change());
-      edit = mistake.edit();
+      edit =
+          IrreversibleEdit.NAMESPACE_OF_FILE.matches(mistake) ? NEW_FILE::applyTo : mistake.edit();
       denial = apply();
     }
     denial.ifPresent(oracle::reportDenial);
@@ -265,7 +269,7 @@ final class MistakeWorkload {
     intended = new FieldEdit(path, value).applyTo(intended);
   }
 
-  /** Waits for a time of which half are in the upper three quarters, and the rest mostly short. */
+  /** Waits for a random time. Short ones are more likely, because they interrupt the operator. */
   private void pause(String name, Duration longest) {
     double share = Math.pow(random.nextDouble(), 2);
     Duration drawn = Duration.ofMillis((long) (share * longest.toMillis()));

@@ -20,10 +20,13 @@ public enum IrreversibleEdit {
   /** An older minor version may be unable to read the data. */
   NEWER_SERVER("\\.image ="),
 
-  /** What is immutable once the first servers have run with it. */
+  /** What no single update can change once the first servers have run with it. */
   FIXED_AT_CREATION(
       "cluster-name|heartbeat\\.port|podManagementPolicy|persistentVolume|\\.storage\\."
-          + "|namespaces\\[0]\\.name"),
+          + "|racks\\[\\d]\\.id"),
+
+  /** The header of a data file names its namespace, so the correction needs a new file. */
+  NAMESPACE_OF_FILE("namespaces\\[0]\\.name"),
 
   /** A removed pod leaves a PVC with stale data, which the user deletes before the pod returns. */
   REMOVES_PODS("\\.size =|rackConfig(\\.racks(\\[\\d]\\.id)?)? =");
@@ -43,6 +46,7 @@ public enum IrreversibleEdit {
   public static boolean mayStay(Mistake mistake, boolean atCreation) {
     return Stream.of(LARGER_PVC, MORE_FILE_SPACE, NEWER_SERVER)
             .anyMatch(one -> one.matches(mistake))
-        || (atCreation && FIXED_AT_CREATION.matches(mistake));
+        || (atCreation
+            && (FIXED_AT_CREATION.matches(mistake) || NAMESPACE_OF_FILE.matches(mistake)));
   }
 }

@@ -2,8 +2,14 @@ package io.acko.adapters.simulation.scenario.driver;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.SchemaValidator;
+import io.acko.domain.admission.AdmissionOperation;
+import io.acko.domain.admission.AdmissionRequest;
+import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.SpecValidator;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,10 +38,24 @@ public record Mistake(
     return kind == CustomResourceDefinitions.TEMPLATES;
   }
 
-  /** Returns whether the API server would store the result if there were no webhook. */
-  boolean matchesSchema() {
-    JsonObject object =
-        isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster();
-    return SchemaValidator.of(kind, edit.apply(object)).isEmpty();
+  /** Returns whether the edit changes the object, and the CRD schema allows the result. */
+  boolean isStorable() {
+    JsonObject edited = edit.apply(original());
+    return !edited.equals(original()) && SchemaValidator.of(kind, edited).isEmpty();
+  }
+
+  /** Returns whether the validation rules allow a new object with this mistake. */
+  boolean passesValidation() {
+    AdmissionRequest request =
+        AdmissionRequest.of(
+            AdmissionOperation.CREATE,
+            isOfTemplate() ? ValidatedResourceKind.TEMPLATE : ValidatedResourceKind.CLUSTER,
+            Optional.empty(),
+            edit.apply(original()));
+    return SpecValidator.validate(request) instanceof AdmissionResult.Allowed;
+  }
+
+  private JsonObject original() {
+    return isOfTemplate() ? initialSpec.template().orElseThrow() : initialSpec.cluster();
   }
 }

@@ -41,13 +41,18 @@ public final class Mistakes {
   private final List<Mistake> ofFields = variations.stream().flatMap(Mistakes::ofField).toList();
   private final List<Mistake> ofParameters = ofParameters();
 
-  /** Draws a mistake that matches the schema. Half of them come from the list. */
+  /**
+   * Draws a mistake that matches the schema. Half come from the list. Those that validation rejects
+   * all take the same path, so they are drawn less often.
+   */
   public Mistake draw(RandomStream random) {
     List<Mistake> group =
         random.happens(0.5) ? listed : random.happens(0.6) ? ofFields : ofParameters;
     while (true) {
       Mistake one = group.get(random.nextInt(group.size()));
-      if (one.matchesSchema() && !IrreversibleEdit.REMOVES_RECORDS.matches(one)) {
+      if (one.isStorable()
+          && !IrreversibleEdit.REMOVES_RECORDS.matches(one)
+          && (random.happens(0.3) || one.passesValidation())) {
         return one;
       }
     }

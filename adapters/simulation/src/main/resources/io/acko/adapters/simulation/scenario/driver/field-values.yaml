@@ -414,6 +414,7 @@ mistakes:
     - {spec.podSpec.aerospikeContainer.resources: {requests: {cpu: "500"}}}
     - {spec.podSpec.aerospikeContainer.resources: {requests: {memory: 6Ti}, limits: {memory: 6Ti}}}
     - {spec.podSpec.aerospikeContainer.resources: {limits: {memory: 6Mi}}}
+    - {spec.podSpec.tolerations: [{key: two words, operator: Exists}]}
     - {spec.podSpec.serviceAccountName: absent}
     - {spec.podSpec.priorityClassName: absent}
     - {spec.podSpec.sidecars: [{name: extra, image: "absent.example/extra:1"}]}
