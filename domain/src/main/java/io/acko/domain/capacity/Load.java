@@ -21,7 +21,7 @@ public record Load(
     Map<String, OfSet> sets,
     boolean evictable,
     Optional<Instant> evictionCutoff) {
-  private static final int INDEX_ENTRY_BYTES = 64;
+  static final int INDEX_ENTRY_BYTES = 64;
 
   /** The records of one set. */
   public record OfSet(double records, double dataBytes) {

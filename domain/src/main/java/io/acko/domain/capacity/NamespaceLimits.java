@@ -65,6 +65,13 @@ public record NamespaceLimits(
         quotas);
   }
 
+  /** Returns the limits of a new server with this block, and raw devices of this size. */
+  public static NamespaceLimits of(ConfBlock namespace, long deviceBytes) {
+    return new NamespaceLimits(
+            Medium.DEVICES, 1, deviceBytes, /* inMemory= */ false, Map.of(), Map.of())
+        .configuredBy(namespace);
+  }
+
   /** Returns the configuration of each namespace of a rack, by name. */
   public static SortedMap<String, ConfBlock> blocks(
       ClusterSpec spec, Rack rack, ObjectNames names) {

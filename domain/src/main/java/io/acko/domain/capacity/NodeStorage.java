@@ -10,7 +10,7 @@ package io.acko.domain.capacity;
 public record NodeStorage(
     NamespaceLimits limits, double overheadBytes, double deadBytes, double deadBytesWithoutCutoff) {
   /** Masters, replicas and defragmentation each fill their own block. */
-  private static final int OPEN_BLOCKS = 3;
+  static final int OPEN_BLOCKS = 3;
 
   /** Returns storage that has not been written to. */
   public static NodeStorage empty(NamespaceLimits limits) {

@@ -123,18 +123,25 @@ final class CapacityRules {
     return input.spec().at("podSpec", "aerospikeContainer", "resources", "limits", "memory");
   }
 
+  /** A mistaken suffix has its own rule, and 0 is no limit. */
+  private static Optional<BigDecimal> bytes(SpecField limit) {
+    if (ResourceRules.isInMillibytes(limit)) {
+      return Optional.empty();
+    }
+    return limit.text().flatMap(Quantity::parse).filter(bytes -> bytes.signum() > 0);
+  }
+
   private static Stream<RuleMatch> belowIdleUse(ValidationInput input) {
     SpecField limit = memoryLimit(input);
-    return limit.text().flatMap(Quantity::parse).stream()
-        .filter(bytes -> bytes.signum() > 0 && bytes.compareTo(IDLE_USE) < 0)
+    return bytes(limit).stream()
+        .filter(bytes -> bytes.compareTo(IDLE_USE) < 0)
         .filter(_ -> memory(input, true).findAny().isEmpty())
         .map(_ -> limit.invalid());
   }
 
   private static Stream<RuleMatch> memory(ValidationInput input, boolean above) {
     SpecField limit = memoryLimit(input);
-    Optional<BigDecimal> available =
-        limit.text().flatMap(Quantity::parse).filter(bytes -> bytes.signum() > 0);
+    Optional<BigDecimal> available = bytes(limit);
     BigDecimal dataBytes =
         RackStorageLayout.of(input)
             .map(CapacityRules::inMemory)

@@ -3,14 +3,23 @@ package io.acko.domain.admission.rules;
 import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Validates the CPU and memory resources of the server, the exporter and backup Jobs. */
+/** Validates the CPU and memory resources of the containers of pods and backup Jobs. */
 final class ResourceRules {
   private static final String RESOURCES = "spec.**.resources.";
   private static final List<String> BOUNDS = List.of("requests", "limits");
   private static final List<String> NAMES = List.of("cpu", "memory");
+
+  /** Below a megabyte only, because Kubernetes itself prints 1.2Gi as 1288490188800m. */
+  private static final Pattern MILLIBYTES = Pattern.compile("(?!0+m)\\d{1,9}(\\.\\d+)?m");
+
+  private static final Pattern MISSPELLED_BYTES =
+      Pattern.compile("(\\d+(?:\\.\\d+)?) ?([MGT])i?B?", Pattern.CASE_INSENSITIVE);
 
   static final List<ValidationRule> ALL =
       List.of(
@@ -18,12 +27,24 @@ final class ResourceRules {
                   "resource-quantity-malformed",
                   RESOURCES + "*.*",
                   "'{}' is not a valid quantity",
-                  "use a value such as 500m, 2 or 4Gi",
+                  "use a value such as {}",
                   input ->
                       resources(input)
                           .flatMap(one -> BOUNDS.stream().flatMap(bound -> one.at(bound).entries()))
                           .filter(field -> quantity(field).filter(n -> n.signum() >= 0).isEmpty())
-                          .map(SpecField::invalid))
+                          .map(field -> field.invalid(example(field))))
+              .forClustersAndTemplates()
+              .alsoForBackups(),
+          ValidationRule.errorUnlessRunning(
+                  "memory-in-millibytes",
+                  RESOURCES + "*.memory",
+                  "{} is {} bytes, because the suffix m means thousandths",
+                  "use {}Mi for mebibytes",
+                  input ->
+                      resources(input)
+                          .flatMap(one -> one.select("requests.memory", "limits.memory"))
+                          .filter(ResourceRules::isInMillibytes)
+                          .map(ResourceRules::millibytes))
               .forClustersAndTemplates()
               .alsoForBackups(),
           ValidationRule.error(
@@ -50,11 +71,37 @@ final class ResourceRules {
 
   private ResourceRules() {}
 
+  /** Returns whether an amount of memory has the suffix {@code m} where {@code Mi} was meant. */
+  static boolean isInMillibytes(SpecField memory) {
+    return MILLIBYTES.matcher(memory.text().orElse("")).matches();
+  }
+
+  private static RuleMatch millibytes(SpecField memory) {
+    String bytes = quantity(memory).orElse(BigDecimal.ZERO).stripTrailingZeros().toPlainString();
+    return memory.invalid(bytes, memory.text().orElse("").replace("m", ""));
+  }
+
+  private static String example(SpecField malformed) {
+    if (malformed.path().endsWith(".cpu")) {
+      return "500m or 2";
+    }
+    Matcher bytes = MISSPELLED_BYTES.matcher(malformed.text().orElse(""));
+    return bytes.matches()
+        ? bytes.group(1) + bytes.group(2).toUpperCase(Locale.ROOT) + "i"
+        : "512Mi or 4Gi";
+  }
+
   private static Stream<SpecField> resources(ValidationInput input) {
     Stream<SpecField> own =
         switch (input.kind()) {
           case CLUSTER ->
-              input.spec().select("podSpec.aerospikeContainer.resources", "monitoring.resources");
+              input
+                  .spec()
+                  .select(
+                      "podSpec.aerospikeContainer.resources",
+                      "podSpec.sidecars[*].resources",
+                      "podSpec.initContainers[*].resources",
+                      "monitoring.resources");
           case TEMPLATE, BACKUP, RESTORE, SCHEDULE -> Stream.<SpecField>empty();
         };
     Stream<SpecField> templates =

@@ -4,7 +4,10 @@ import io.acko.adapters.cli.importer.ConfImport;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.Quantity;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -21,6 +24,9 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:printed", "1:a setting cannot be translated", "2:invalid file or option"})
 public final class ImportCommand extends CliCommand {
+  private static final int OLDEST_MAJOR_VERSION = 4;
+  private static final double SMALLEST_DEVICE = 128L << 20;
+  private static final double LARGEST_DEVICE = 2L << 40;
 
   @Parameters(paramLabel = "FILE", description = "The aerospike.conf, or - for standard input.")
   private String file = "";
@@ -34,8 +40,9 @@ public final class ImportCommand extends CliCommand {
   @Option(
       names = "--size",
       paramLabel = "N",
-      description = "Number of pods (default: ${DEFAULT-VALUE}).")
-  private int size = 3;
+      description =
+          "Number of pods (default: 1 for a single node with one replica, else at least 3).")
+  private Optional<Integer> size = Optional.empty();
 
   @Option(
       names = "--image",
@@ -46,8 +53,14 @@ public final class ImportCommand extends CliCommand {
   @Option(
       names = "--device-size",
       paramLabel = "SIZE",
-      description = "Size of the PVC for each raw device, such as 100Gi.")
+      description = "Size of each old raw device, such as 100Gi.")
   private Optional<String> deviceSize = Optional.empty();
+
+  @Option(
+      names = "--server-version",
+      paramLabel = "VERSION",
+      description = "Version of the old server, such as 4.5, for the defaults that it had.")
+  private Optional<String> serverVersion = Optional.empty();
 
   public ImportCommand(CliEnvironment env) {
     super(env);
@@ -55,8 +68,15 @@ public final class ImportCommand extends CliCommand {
 
   @Override
   public Integer call() {
+    ConfImport.Options options =
+        new ConfImport.Options(
+            name,
+            size,
+            image,
+            deviceSize.map(ImportCommand::bytes),
+            serverVersion.map(ImportCommand::version));
     String text = InputFiles.text(file, env.input());
-    return switch (ConfImport.of(text, new ConfImport.Options(name, size, image, deviceSize))) {
+    return switch (ConfImport.of(text, options)) {
       case Reading.Known<ConfImport>(var result) -> print(result);
       case Reading.Unknown<ConfImport>(String why) ->
           throw new UsageException(
@@ -65,6 +85,31 @@ public final class ImportCommand extends CliCommand {
                   + why
                   + "; write one setting per line, and replace template variables with their values");
     };
+  }
+
+  private static long bytes(String quantity) {
+    return Quantity.parse(quantity)
+        .map(BigDecimal::doubleValue)
+        .filter(bytes -> bytes >= SMALLEST_DEVICE && bytes <= LARGEST_DEVICE)
+        .map(Double::longValue)
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "--device-size: '"
+                        + quantity
+                        + "' is not a size from 128Mi to 2Ti; use a value such as 100Gi"));
+  }
+
+  private static ServerVersion version(String text) {
+    return ServerVersion.parse(text)
+        .flatMap(ServerVersion::minorVersion)
+        .filter(version -> version.major() >= OLDEST_MAJOR_VERSION)
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "--server-version: '"
+                        + text
+                        + "' is not a version from 4.0 on; use a value such as 4.5, as asd --version prints it"));
   }
 
   private int print(ConfImport result) {

@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 
 /** A setting or section with its line in the file. The translation edits the children in place. */
 record ConfEntry(int line, String name, String value, boolean isSection, List<ConfEntry> children) {
+  static final String ENGINE = "storage-engine";
+  static final long MIB = 1L << 20;
+  static final long GIB = 1L << 30;
 
   /** Returns the whole file as a section without a name. */
   static ConfEntry root(ConfFile file, String text) {
@@ -34,11 +37,7 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
           switch (item) {
             case ConfSetting(var name, var values) ->
                 new ConfEntry(
-                    line,
-                    name,
-                    String.join(" ", values),
-                    name.equals("storage-engine"),
-                    new ArrayList<>());
+                    line, name, String.join(" ", values), name.equals(ENGINE), new ArrayList<>());
             case ConfBlock(var name, var label, var inner) ->
                 new ConfEntry(line, name, String.join(" ", label), true, numbered(inner, lines));
           });
@@ -61,6 +60,51 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
     return ConfNumberParser.size(value)
         .filter(bytes -> bytes.bitLength() < 54)
         .map(BigInteger::longValue);
+  }
+
+  /** Returns the value of a child as a number, or the fallback if it is absent or not one. */
+  long number(String key, long fallback) {
+    return get(key).flatMap(ConfEntry::size).orElse(fallback);
+  }
+
+  boolean has(String key) {
+    return get(key).isPresent();
+  }
+
+  /** Returns the storage engine of a namespace, which the translation adds if it is missing. */
+  ConfEntry engine() {
+    return get(ENGINE).orElseThrow();
+  }
+
+  /** Returns whether a namespace has files or devices. */
+  boolean isPersistent() {
+    return engine().has("file") || engine().has("device");
+  }
+
+  /** Returns whether a translated namespace has an eviction threshold. */
+  boolean evicts() {
+    return number("evict-indexes-memory-pct", 0) > 0 || engine().number("evict-used-pct", 0) > 0;
+  }
+
+  /** Returns this section in the form of the domain. */
+  ConfBlock toBlock() {
+    return new ConfBlock(name, words(), children.stream().map(ConfEntry::toItem).toList());
+  }
+
+  private ConfItem toItem() {
+    return isSection ? toBlock() : new ConfSetting(name, words());
+  }
+
+  private List<String> words() {
+    return value.isEmpty() ? List.of() : List.of(value.split(" ", -1));
+  }
+
+  /** Writes an amount with the largest unit that divides it. */
+  static String sizeText(long amount) {
+    if (amount == 0 || amount % MIB != 0) {
+      return Long.toString(amount);
+    }
+    return amount % GIB == 0 ? amount / GIB + "G" : amount / MIB + "M";
   }
 
   /** Returns a setting that stems from this line. */

@@ -5,10 +5,10 @@ import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
@@ -34,9 +34,16 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
   /**
    * What the file does not say.
    *
-   * @param deviceSize a Kubernetes quantity; required if the file names a device
+   * @param size empty to derive it from the file
+   * @param deviceBytes the size of each old raw device; required if the file names one
+   * @param serverVersion the major and minor version of the old server
    */
-  public record Options(String name, int size, String image, Optional<String> deviceSize) {}
+  public record Options(
+      String name,
+      Optional<Integer> size,
+      String image,
+      Optional<Long> deviceBytes,
+      Optional<ServerVersion> serverVersion) {}
 
   /** Imports a file. The result is unknown if the file has a syntax error. */
   public static Reading<ConfImport> of(String text, Options options) {
@@ -44,26 +51,10 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
   }
 
   private static ConfImport of(ConfEntry root, Options options) {
-    ConfTranslator translator = new ConfTranslator(root);
+    ConfTranslator translator = new ConfTranslator(root, options);
     List<Note> notes = new ArrayList<>(translator.notes());
-    if (options.deviceSize().isEmpty() && !translator.devices().isEmpty()) {
-      notes.add(
-          new Note(
-              translator.devices().getFirst().line(),
-              "the file does not say how large a device is; add an option such as --device-size 100Gi",
-              true));
-    }
-    JsonObjectBuilder storage =
-        JsonObject.build()
-            .putUnlessEmpty("volumes", translator.volumes(options.deviceSize().orElse("1Gi")));
     NavigableMap<String, Integer> lines = new TreeMap<>();
-    JsonObject spec =
-        JsonObject.build()
-            .put("size", options.size())
-            .put("image", options.image())
-            .put("aerospikeConfig", toJson(root, CONFIG, lines))
-            .putUnlessEmpty("storage", storage.build())
-            .build();
+    JsonObject spec = translator.spec(toJson(root, CONFIG, lines));
     JsonObject cluster =
         JsonObject.ofTexts(Map.of("apiVersion", "acko.io/v1alpha1", "kind", "AerospikeCluster"))
             .with("metadata", JsonObject.of("name", options.name()))

@@ -1,0 +1,91 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.CapacitySetting;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Derives from the forecast how much storage and memory one node needs. */
+public final class Sizing {
+  /** The size of a record, where the spec does not limit the indexes. */
+  public static final int ASSUMED_RECORD_BYTES = 1024;
+
+  private static final long MOST_BLOCKS_PER_PART = 1L << 24;
+
+  /** Any limit above the idle use makes the forecast report the memory of the pod. */
+  private static final NodeMemory UNLIMITED = new NodeMemory(0, 0, Double.MAX_VALUE);
+
+  private Sizing() {}
+
+  /**
+   * Returns the smallest storage that accepts writes with this much data. It is never smaller than
+   * that of the given limits.
+   *
+   * @param fillPercent how much of an occupied block is live; updates lower it to {@code
+   *     defrag-lwm-pct}
+   */
+  public static long storageBytes(NamespaceLimits limits, long dataBytes, long fillPercent) {
+    long step = NamespaceLimits.BLOCK_BYTES * limits.parts();
+    long tooFew = -1;
+    long enough = MOST_BLOCKS_PER_PART;
+    while (enough - tooFew > 1) {
+      long blocks = (tooFew + enough) / 2;
+      if (acceptsWrites(limits.withAtLeast(blocks * step), dataBytes, fillPercent)) {
+        enough = blocks;
+      } else {
+        tooFew = blocks;
+      }
+    }
+    return Math.max(limits.totalBytes(), enough * step);
+  }
+
+  /** Returns the memory of a server whose namespaces are all full, by their names. */
+  public static long memoryBytes(Map<String, NamespaceLimits> namespaces) {
+    SortedMap<String, NodeStorage> storage = new TreeMap<>();
+    SortedMap<String, Load> loads = new TreeMap<>();
+    long caches = 0;
+    for (var namespace : namespaces.entrySet()) {
+      NamespaceLimits limits = namespace.getValue();
+      storage.put(namespace.getKey(), NodeStorage.empty(limits));
+      loads.put(namespace.getKey(), Load.of(mostRecords(limits), limits.totalBytes()));
+      if (!limits.inMemory()) {
+        caches += limits.parts() * limits.get(CapacitySetting.POST_WRITE_CACHE);
+      }
+    }
+    double forecast =
+        usages(storage, loads).stream()
+            .filter(usage -> usage.limit() == Limit.POD_MEMORY)
+            .mapToDouble(Usage::expected)
+            .max()
+            .orElse(UNLIMITED.idleBytes());
+    return (long) forecast + caches;
+  }
+
+  /** The size of a disk says too little about its index to reserve memory for it. */
+  private static long mostRecords(NamespaceLimits limits) {
+    long budget = limits.get(CapacitySetting.INDEXES_MEMORY_BUDGET);
+    if (budget > 0) {
+      return budget / Load.INDEX_ENTRY_BYTES;
+    }
+    return limits.inMemory()
+        ? limits.totalBytes() / ASSUMED_RECORD_BYTES * limits.limitPercent() / 100
+        : 0;
+  }
+
+  private static boolean acceptsWrites(NamespaceLimits limits, long dataBytes, long fillPercent) {
+    double fragments = (double) dataBytes * (100 - fillPercent) / fillPercent;
+    double open = (double) NodeStorage.OPEN_BLOCKS * limits.parts() * NamespaceLimits.BLOCK_BYTES;
+    NodeStorage storage = new NodeStorage(limits, fragments + open, 0, 0);
+    return usages(Map.of("", storage), Map.of("", Load.of(0, dataBytes))).stream()
+        .noneMatch(usage -> usage.isReached() && !usage.evicts());
+  }
+
+  private static List<Usage> usages(Map<String, NodeStorage> storage, Map<String, Load> loads) {
+    NodeCapacity node =
+        new NodeCapacity(
+            "", new Reading.Unknown<>("not started"), storage, UNLIMITED, /* starts= */ false);
+    return new NodeForecast(node, loads).usages();
+  }
+}
