@@ -42,7 +42,10 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
     String last = fact[0];
     ConfEntry setting = section.as(name, fact[1]);
     if (isUpTo(last)) {
-      editor.add(section, setting, "this was the default of server " + text());
+      editor.add(
+          section,
+          setting,
+          "this was the default up to server %s, and the old server is %s".formatted(last, text()));
     } else if (mayBeUpTo(last) && !section.has(name)) {
       editor.note(
           setting,

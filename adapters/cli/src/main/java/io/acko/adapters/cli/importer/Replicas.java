@@ -106,7 +106,7 @@ final class Replicas {
     boolean isSingle = factor == 1 && seeds == 0;
     int size = isSingle ? 1 : Math.clamp(Math.max(seeds, factor), USUAL_SIZE, LARGEST_SIZE);
     editor.note(
-        "size %d: %s. A pod holds as much as one old node, so add --size with the number of those"
+        "size %d: %s. Each pod holds as much as one old node, so set --size to the number of old nodes"
             .formatted(
                 size,
                 isSingle
