@@ -59,7 +59,7 @@ public final class MigrationAgent {
         local length line
         printf -v length '\\\\x%02x' $((${#1} + 1))
         printf "\\2\\1\\0\\0\\0\\0\\0$length%s\\n" "$1" >&3 || return
-        while IFS= read -r -t "$patience" line <&3; do
+        while IFS= read -r -t "$reply_timeout" line <&3; do
           [[ $line == *"$1"$'\\t'* ]] && value=${line#*"$1"$'\\t'} && return
         done
         return 1
@@ -84,7 +84,7 @@ public final class MigrationAgent {
         done < /configmap/aerospike.conf
       }
 
-      patience=2
+      reply_timeout=2
       case $0 in
         leave)
           # A server that hangs, or leaves a cluster that lacks replicas already, gets no hold.
@@ -211,7 +211,7 @@ public final class MigrationAgent {
         fi
       }
 
-      own_limit=4 active= clock= patience=60
+      own_limit=4 active= clock= reply_timeout=60
       while read -r name value _; do
         if [[ $name == "$limit" ]]; then own_limit=$value; fi
       done < /etc/aerospike/aerospike.conf

@@ -174,7 +174,7 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
 
   /**
    * A server that stays above an eviction threshold no longer counts its records without a TTL
-   * (8.1.2). Unless it has a histogram of them, nobody can know that a change evicts none.
+   * (8.1.2). Unless it has a histogram of them, it cannot be known that a change evicts none.
    */
   private boolean stopsCounting(List<NodeId> nodes, Sizing sizing) {
     double records = fullest(nodes, sizing) * mesh.bulk().live();
