@@ -3,17 +3,24 @@ package io.acko.application.usecase;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.spec.OperationKind;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.DeletedRecords;
+import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.Reason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Requests a rolling restart through {@code spec.operations}.
@@ -43,26 +50,80 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
           "has no pod " + String.join(", ", unknownPods) + " in its status",
           "specify one of " + names(stored) + ", or omit the names to restart all pods");
     }
-    List<String> kept = withoutSpareNode(stored);
-    if (!kept.isEmpty()) {
-      return new EditResult.Rejected(
-          "has no more pods than namespace "
-              + String.join(", ", kept)
-              + " has replicas, so the pods would keep their storage",
-          "add a pod first, or restart without --refill");
+    Optional<EditResult.Rejected> refusal = refill ? refusal(stored) : Optional.empty();
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     return new Change(
         stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
   }
 
-  private List<String> withoutSpareNode(JsonObject stored) {
+  /** Returns why the operator would not refill the pods, as far as the resource shows it. */
+  private Optional<EditResult.Rejected> refusal(JsonObject stored) {
     JsonObject template = stored.map("status").map("templateSnapshot").map("spec");
     ObjectNames names = new ObjectNames(new ClusterKey("any", "any"));
     ClusterSpec spec =
         ClusterSpec.read(
             EffectiveSpec.of(stored.map("spec"), template, names)
                 .with(OPERATIONS, JsonArray.of(operation())));
-    return DeletedRecords.withoutSpareNode(spec, names).filter(_ -> refill).toList();
+    if (repairs(stored)) {
+      Map<String, Integer> factors = ReplicationFactors.of(spec).byNamespace();
+      List<String> single =
+          spec.racks().stream()
+              .flatMap(rack -> NamespaceStorage.refilled(spec, rack, names).stream())
+              .filter(name -> spec.size() < 2 || factors.getOrDefault(name, 2) < 2)
+              .distinct()
+              .toList();
+      return single.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              new EditResult.Rejected(
+                  "has no other copy of the records of namespace "
+                      + String.join(", ", single)
+                      + ", so a refill would lose them",
+                  "to give them up, delete the pod's PVCs and the pod, and restore a backup"));
+    }
+    List<String> kept = DeletedRecords.withoutSpareNode(spec, names).toList();
+    return kept.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new EditResult.Rejected(
+                "has no more pods than namespace "
+                    + String.join(", ", kept)
+                    + " has replicas, so the pods would keep their storage",
+                "add a pod first, or restart without --refill"));
+  }
+
+  /** Returns whether the request names only pods whose servers fail. */
+  private boolean repairs(JsonObject stored) {
+    return !pods.isEmpty() && podsWith(stored, PodProblem::mayDependOnData).containsAll(pods);
+  }
+
+  /** Returns the pods of the request for which the status has such a problem. */
+  private List<String> podsWith(JsonObject stored, Predicate<Reason> selected) {
+    return stored.map("status").list("problems").maps().stream()
+        .filter(problem -> problem.text("reason").flatMap(Reason::of).filter(selected).isPresent())
+        .flatMap(problem -> problem.text("subject").stream())
+        .filter(pod -> pods.isEmpty() || pods.contains(pod))
+        .distinct()
+        .toList();
+  }
+
+  /** Says what the operator does with a pod that does not run. */
+  private String reservations(JsonObject stored) {
+    List<String> failing = podsWith(stored, PodProblem::mayDependOnData);
+    List<String> unready =
+        podsWith(
+            stored,
+            reason -> reason.category() == Category.POD && !PodProblem.mayDependOnData(reason));
+    return (failing.isEmpty()
+            ? ""
+            : "; "
+                + String.join(", ", failing)
+                + " is emptied only if the other pods hold every record, and otherwise acko status says why not")
+        + (unready.isEmpty()
+            ? ""
+            : "; " + String.join(", ", unready) + " keeps its storage unless it is ready by then");
   }
 
   private JsonObject operation() {
@@ -108,6 +169,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         + ", one at a time, when the safety checks pass (operation "
         + id
         + ")"
+        + (refill ? reservations(stored) : "")
         + (PauseEdit.isPaused(stored)
             ? "; the cluster is paused, so nothing happens until it is resumed"
             : "");

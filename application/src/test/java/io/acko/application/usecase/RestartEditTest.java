@@ -30,6 +30,29 @@ class RestartEditTest {
         .isEqualTo(refused);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2, 2, StorageDamaged, emptied only if the other pods hold every record",
+    "1, 2, StorageDamaged, no other copy",
+    "3, 1, StorageDamaged, no other copy",
+    "3, 2, PodPending, keeps its storage"
+  })
+  void saysWhatHappensToAPodThatDoesNotRun(int size, int factor, String reason, String expected) {
+    JsonObject stored =
+        Doc.of(
+            """
+ {spec: {size: %d, image: "aerospike:ce-8.1.2.0",
+   storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi}}, aerospike: {path: /data}}]},
+   aerospikeConfig: {namespaces: [{name: test, replication-factor: %d, storage-engine: {type: device, file: /data/a, filesize: 1G}}]}},
+  status: {pods: {demo-0-0: {}}, problems: [{reason: %s, subject: demo-0-0}]}}
+ """
+                .formatted(size, factor, reason));
+
+    assertThat(new RestartEdit("new", List.of("demo-0-0"), true).on(stored))
+        .asString()
+        .contains(expected);
+  }
+
   @Test
   void addsOperationForAllOrNamedPods() {
     assertThat(operation(ALL, JsonObject.EMPTY))

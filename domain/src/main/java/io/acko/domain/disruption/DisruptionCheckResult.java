@@ -1,5 +1,6 @@
 package io.acko.domain.disruption;
 
+import io.acko.domain.disruption.checks.BrokenPodRefills;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.PlannedRefills;
@@ -121,7 +122,9 @@ public sealed interface DisruptionCheckResult {
               new DisruptionType.ScaleDown(set, replicas, NamespaceFacts.recordCounts(context));
           case DisruptionType.Restart(var reason, var _) ->
               new DisruptionType.Restart(reason, PlannedRefills.plan(context));
-          case DisruptionType.Repair _, DisruptionType.Hibernation _ -> request.type();
+          case DisruptionType.Repair(var reason, var _) ->
+              new DisruptionType.Repair(reason, BrokenPodRefills.plan(context));
+          case DisruptionType.Hibernation _ -> request.type();
         };
     return new Disruption(
         type, pods, !context.targetIsDown(), key, context.now().truncatedTo(ChronoUnit.MILLIS));

@@ -46,4 +46,11 @@ public record AerospikeNodeInfo(
         && service.config().has(RunningConfig.SERVICE, MigrationRequest.THREADS, "0")
         && migrations.arePending();
   }
+
+  /** Returns whether one of its namespaces is known to be full. */
+  public boolean isFull() {
+    return namespaces()
+        .map(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))
+        .is(true);
+  }
 }

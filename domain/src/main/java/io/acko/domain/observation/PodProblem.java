@@ -143,6 +143,11 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
     }
     // The output of a user's container may contain secrets.
     String cause = QUOTED.contains(container) ? cause(message) : "";
+    String text = "CrashLoopBackOff: " + where + (cause.isEmpty() ? "" : ": " + cause);
+    Optional<Reason> storage = StorageFailures.in(cause);
+    if (storage.isPresent()) {
+      return new PodProblem(FailureReason.CONTAINER_CRASHED, storage.get(), container, text);
+    }
     boolean rejected =
         container.equals(ObjectNames.SERVER_CONTAINER)
             && message.startsWith(NEVER_STARTED)
@@ -151,7 +156,14 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
     return new PodProblem(
         rejected ? FailureReason.REJECTED_BY_AEROSPIKE : FailureReason.CONTAINER_CRASHED,
         container,
-        "CrashLoopBackOff: " + where + (cause.isEmpty() ? "" : ": " + cause));
+        text);
+  }
+
+  /** Returns whether a server with a problem of this cause may have failed on its stored data. */
+  public static boolean mayDependOnData(Reason cause) {
+    return StorageFailures.includes(cause)
+        || cause == Reason.OOM_KILLED
+        || cause == Reason.CONTAINER_CRASHED;
   }
 
   private static FailureReason startFailure(String message) {

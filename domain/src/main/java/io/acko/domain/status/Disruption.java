@@ -92,8 +92,12 @@ public record Disruption(
     return type.isSameAs(other.type) && pods.equals(other.pods);
   }
 
-  /** Returns the plan of a restart with refill; empty for other disruptions. */
+  /** Returns the plan of a restart or repair with refill; empty for other disruptions. */
   public Optional<RefillPlan> refill() {
-    return type instanceof DisruptionType.Restart restart ? restart.refill() : Optional.empty();
+    return switch (type) {
+      case DisruptionType.Restart restart -> restart.refill();
+      case DisruptionType.Repair repair -> repair.refill();
+      case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> Optional.empty();
+    };
   }
 }

@@ -9,7 +9,7 @@ public sealed interface DisruptionType {
 
   /** Returns whether this replaces a pod whose Kubernetes node is lost. */
   default boolean replacesLostPod() {
-    return this instanceof Repair(RestartReason reason) && reason == RestartReason.NODE_LOST;
+    return this instanceof Repair repair && repair.reason() == RestartReason.NODE_LOST;
   }
 
   /** Returns whether both describe the same disruption. Record counts are ignored. */
@@ -32,8 +32,16 @@ public sealed interface DisruptionType {
     }
   }
 
-  /** Replaces a pod that is not ready. */
-  record Repair(RestartReason reason) implements DisruptionType {}
+  /**
+   * Replaces a pod that is not ready.
+   *
+   * @param refill as for a {@link Restart}
+   */
+  record Repair(RestartReason reason, Optional<RefillPlan> refill) implements DisruptionType {
+    public Repair(RestartReason reason) {
+      this(reason, Optional.empty());
+    }
+  }
 
   /**
    * Removes the last pod of a StatefulSet.

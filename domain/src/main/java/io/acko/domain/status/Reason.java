@@ -134,6 +134,11 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a lost pod has a volume that its old server may still write to, or that the operator may not delete",
       "restore the node, or follow the command in the message once the node is shut down"),
+  REFILL_REFUSED(
+      "RefillRefused",
+      Category.BLOCKED,
+      "a pod whose server cannot start keeps its storage, because the other pods may not hold every record",
+      "follow the message, or cancel the refill by removing spec.operations"),
   RECORDS_ON_LOST_NODE(
       "RecordsOnLostNode",
       Category.BLOCKED,
@@ -275,6 +280,51 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "a container was killed, and the kubelet reports no lack of memory",
       "run kubectl describe pod, and check the kernel log of its Kubernetes node"),
+  STORAGE_DAMAGED(
+      "StorageDamaged",
+      Category.POD,
+      "a data file or device is damaged, or a new device was not erased",
+      "run acko restart NAME --pod POD --refill, which empties the pod only if the others hold every record; erase a new device before its first use"),
+  STORAGE_MISMATCH(
+      "StorageMismatch",
+      Category.POD,
+      "a data file or device belongs to another namespace, or the devices of a namespace were not written together",
+      "give each namespace the files, devices and volumes that it had; if their content is not needed, run acko restart NAME --pod POD --refill"),
+  STORAGE_FORMAT_UNSUPPORTED(
+      "StorageFormatUnsupported",
+      Category.POD,
+      "a data file or device has a format that this server version cannot read",
+      "return to the image and the write-block-size that wrote it, or run acko restart NAME --pod POD --refill"),
+  STORAGE_TRUNCATED(
+      "StorageTruncated",
+      Category.POD,
+      "a data file or device is smaller than the data that was written to it, so the records at its end are gone from this pod",
+      "run acko restart NAME --pod POD --refill; if no other pod has the records, restore the earlier filesize, which starts the server with those that are left"),
+  INDEX_EXCEEDS_MEMORY(
+      "IndexExceedsMemory",
+      Category.POD,
+      "the server reached a memory limit while it loaded its records, which include deleted ones",
+      "raise the namespace's indexes-memory-budget if it is set, or else the pod's memory or stop-writes-sys-memory-pct; if deleted records are the cause, run acko restart NAME --pod POD --refill"),
+  METADATA_DAMAGED(
+      "MetadataDamaged",
+      Category.POD,
+      "a file with index definitions, UDFs or other system metadata is damaged",
+      "remove the file in the message, from a temporary pod that mounts the PVC; the other Aerospike nodes send its content again"),
+  VOLUME_OUT_OF_SPACE(
+      "VolumeOutOfSpace",
+      Category.POD,
+      "the server aborted because the file system of a volume is full",
+      "raise the volume's size in spec.storage, or remove other files from it; do not lower filesize, which destroys records"),
+  VOLUME_NOT_WRITABLE(
+      "VolumeNotWritable",
+      Category.POD,
+      "the server may not open its files, devices or directories",
+      "set spec.podSpec.securityContext.fsGroup, or run as the user that owns the files; if the file system has become read-only, check the disk"),
+  DISK_FAILED(
+      "DiskFailed",
+      Category.POD,
+      "the server aborted because it cannot read or write a file or device",
+      "check the disk and the kernel log of the Kubernetes node; deleting the pod's PVC and then the pod replaces the volume, but loses the records that no other pod has"),
   CONTAINER_CRASHED(
       "ContainerCrashed",
       Category.POD,

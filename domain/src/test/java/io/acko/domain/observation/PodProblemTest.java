@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestPod;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.status.Reason;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,32 @@ class PodProblemTest {
 
     assertThat(problem.reason()).isEqualTo(expected);
     assertThat(problem.text()).contains(before, critical);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      (drv_ssd): (drv_ssd.c:2469) /d/a: not an Aerospike device but not erased - check config or erase device | STORAGE_DAMAGED
+      (drv_mem): /d/a: bad n-devices 900 | STORAGE_DAMAGED
+      (drv_ssd): /d/a: previous namespace bar now test - check config or erase device | STORAGE_MISMATCH
+      (drv_ssd): {test} drive set with unmatched headers - devices /d/a & /d/b have different signatures | STORAGE_MISMATCH
+      (drv_ssd): /d/a: unknown version 5 | STORAGE_FORMAT_UNSUPPORTED
+      (drv_ssd): /d/a: bad pristine offset 268435456 | STORAGE_TRUNCATED
+      (drv_ssd): hit stop-writes limit before drive scan completed | INDEX_EXCEEDS_MEMORY
+      (smd): (smd.c:2374) invalid file '/opt/aerospike/smd/sindex.smd' | METADATA_DAMAGED
+      (drv_ssd): /d/a: DEVICE FAILED write: errno 28 (No space left on device) | VOLUME_OUT_OF_SPACE
+      (drv_ssd): /d/a: DEVICE FAILED write: errno 5 (Input/output error) | DISK_FAILED
+      (drv_ssd): unable to open file /d/a: Permission denied | VOLUME_NOT_WRITABLE
+      (udf): could not open udf directory /opt/aerospike/usr/udf/lua: Permission denied | VOLUME_NOT_WRITABLE
+      """)
+  void failureOnTheVolumeHasItsCauseAndIsNoRejection(String line, Reason expected) {
+    PodProblem problem = server(PodProblem.NEVER_STARTED + "\nCRITICAL " + line);
+
+    assertThat(problem.cause()).isEqualTo(expected);
+    assertThat(problem.reason()).isEqualTo(FailureReason.CONTAINER_CRASHED);
   }
 
   @Test

@@ -90,7 +90,7 @@ public final class IncompleteReplicas {
   }
 
   /** Returns why a node other than the targets may lack writes; it follows the namespace's name. */
-  private static Optional<String> evidence(SafetyContext context, String name) {
+  static Optional<String> evidence(SafetyContext context, String name) {
     return missingWrites(context, name).filter(_ -> !context.dataLossOverride().covers(name));
   }
 

@@ -23,6 +23,7 @@ import static io.acko.domain.disruption.checks.SafetyCheck.NO_MIGRATIONS;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_OTHER_DISRUPTION;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_RECORDS_EVICTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_STOP_WRITES;
+import static io.acko.domain.disruption.checks.SafetyCheck.OTHERS_HOLD_RECORDS;
 import static io.acko.domain.disruption.checks.SafetyCheck.OTHER_PODS_READY;
 import static io.acko.domain.disruption.checks.SafetyCheck.REBALANCED;
 import static io.acko.domain.disruption.checks.SafetyCheck.RECORDS_COUNTED;
@@ -121,7 +122,9 @@ final class Invariants {
     if (shrinksCluster()) {
       require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);
     }
-    if (effect.replacesBrokenPod() && effect.reliesOnCluster()) {
+    if (effect.stops() == Stops.STORED_COPY) {
+      require(OTHERS_HOLD_RECORDS);
+    } else if (effect.replacesBrokenPod() && effect.reliesOnCluster()) {
       require(LOSS_HISTORY_KNOWN, LOSSES_BELOW_REPLICATION_FACTOR, ISOLATED_NODE_EMPTY);
     } else if (effect.replacesBrokenPod()) {
       require(NO_EPHEMERAL_DATA);

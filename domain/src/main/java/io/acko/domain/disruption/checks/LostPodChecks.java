@@ -17,10 +17,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The checks that {@code spec.lifecycle.replaceLostPodsAfter} adds to those of every repair. */
@@ -93,25 +91,11 @@ public final class LostPodChecks {
    */
   static List<String> checkWasReplicated(SafetyContext context) {
     String pod = context.targets().getFirst();
-    Set<String> lost = new TreeSet<>(context.operatorState().disruption().lostNodes().keySet());
-    lost.addAll(context.targets());
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : NamespaceFacts.names(context)) {
-      Optional<Integer> replicas =
-          context
-              .operatorState()
-              .disruption()
-              .lastStable()
-              .map(stable -> stable.storage().replicas().get(name));
-      if (replicas.filter(count -> lost.size() < count).isEmpty()
-          && RestartDataLoss.cause(context, name).isPresent()) {
-        risks.put(
-            name,
-            "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
-                .formatted(
-                    name,
-                    replicas.map(String::valueOf).orElse("an unknown number of"),
-                    String.join(", ", lost)));
+      Optional<String> tooManyLost = NodeLossChecks.tooManyLost(context, name);
+      if (tooManyLost.isPresent() && RestartDataLoss.cause(context, name).isPresent()) {
+        risks.put(name, tooManyLost.get());
       } else if (context.facts(pod).isNew() && LostPods.replacesPvcs(context, pod)) {
         risks.put(
             name,

@@ -9,6 +9,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
@@ -16,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /** Checks based on the recorded history of lost nodes, which Aerospike itself does not report. */
@@ -33,6 +36,28 @@ public final class NodeLossChecks {
             "the cluster has never been observed stable, so earlier node losses are "
                 + "unknown. If a pod prevents it from becoming stable, delete that pod manually"
                 + " (it may hold the last replica of some records)");
+  }
+
+  /**
+   * Returns the reason if the targets and the nodes that have left since the cluster was last
+   * stable may have held all replicas of a record.
+   */
+  static Optional<String> tooManyLost(SafetyContext context, String namespace) {
+    DisruptionState history = context.operatorState().disruption();
+    // During a resume, the status lists no lost nodes.
+    Set<String> lost = new TreeSet<>(history.withLostNodes(replaced(context)).lostNodes().keySet());
+    lost.addAll(context.targets());
+    Optional<Integer> replicas =
+        history.lastStable().map(stable -> stable.storage().replicas().get(namespace));
+    if (replicas.isPresent() && lost.size() < replicas.get()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
+            .formatted(
+                namespace,
+                replicas.map(String::valueOf).orElse("an unknown number of"),
+                String.join(", ", lost)));
   }
 
   /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */

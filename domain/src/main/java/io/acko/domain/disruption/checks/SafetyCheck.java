@@ -54,6 +54,8 @@ public enum SafetyCheck {
   VOLUMES_EXCLUSIVE(Reason.VOLUME_ON_LOST_NODE, LostPodChecks::checkVolumesExclusive),
   /** The Kubernetes node has been lost for {@code replaceLostPodsAfter}. */
   LOST_LONG_ENOUGH(Reason.WAITING_FOR_LOST_NODE, LostPodChecks::checkLostLongEnough),
+  /** The other nodes have a current copy of every record of a broken pod that is to be emptied. */
+  OTHERS_HOLD_RECORDS(Reason.REFILL_REFUSED, BrokenPodRefills::check),
   /** Every other server is ready and not terminating. */
   OTHER_PODS_READY(Reason.POD_NOT_READY, PodChecks::checkOtherPodsReady),
   /** Pods that were scaled down no longer exist, and no finalizer keeps a force-deleted target. */

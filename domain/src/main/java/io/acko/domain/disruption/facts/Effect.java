@@ -22,6 +22,8 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
     UNREADY_POD,
     /** Like {@link #UNREADY_POD}, but its kubelet cannot confirm that the server has ended. */
     LOST_POD,
+    /** The stored records of a server that cannot start, which a refill empties. */
+    STORED_COPY,
     /** Nothing: there are no records, they stay on their volumes, or the user gives them up. */
     NOTHING
   }
@@ -53,6 +55,9 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
               Stops.MEMBER,
               Returns.AS_SPECIFIED,
               StalledMigrations.endsWithRestartOf(cluster, pods));
+      case DisruptionType.Repair repair
+          when !repair.replacesLostPod() && RefillRequest.repairs(cluster, request.pod()) ->
+          new Effect(pods, Stops.STORED_COPY, Returns.AS_SPECIFIED, cannotCopy(cluster));
       case DisruptionType.Repair repair ->
           new Effect(
               pods,
@@ -66,6 +71,11 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
               cluster.neverFormed() || cluster.allowsTotalDataLoss() ? Stops.NOTHING : Stops.MEMBER,
               Returns.ON_RESUME);
     };
+  }
+
+  /** The migrations of a node that holds them or is full end only when the missing pod is back. */
+  private static boolean cannotCopy(SafetyContext cluster) {
+    return cluster.nodes().stream().anyMatch(node -> node.holdsMigrations() || node.isFull());
   }
 
   private static Stops replaced(String pod, SafetyContext cluster) {

@@ -1,8 +1,10 @@
 package io.acko.domain.disruption.facts;
 
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.status.OperationState;
 import java.util.List;
@@ -18,6 +20,31 @@ public final class RefillRequest {
       ClusterSpec spec, Optional<OperationState> operation, ObservedPod pod) {
     return spec.lifecycle().refillsOnRestart()
         || (spec.requestsRefill() && isPending(operation, pod));
+  }
+
+  /**
+   * Returns whether an operation asks to refill a pod whose server fails. Only a person can ask for
+   * that. An outdated pod keeps its storage, because the change of the spec may be the cure.
+   */
+  public static boolean repairs(SafetyContext context, String name) {
+    Optional<ObservedPod> found = context.pod(name);
+    if (found.isEmpty() || context.spec().operation().filter(OnDemandOperation::refill).isEmpty()) {
+      return false;
+    }
+    ObservedPod pod = found.get();
+    return context.isRestartRequested(pod)
+        && context.revisions().isCurrent(name)
+        && hasFailedServer(pod)
+        && !namespaces(context.spec(), context.observed().names(), pod).isEmpty();
+  }
+
+  private static boolean hasFailedServer(ObservedPod pod) {
+    return !pod.server().isServing()
+        && pod.containers()
+            .problem()
+            .filter(problem -> problem.container().equals(ObjectNames.SERVER_CONTAINER))
+            .filter(problem -> PodProblem.mayDependOnData(problem.cause()))
+            .isPresent();
   }
 
   /** Returns whether the operation has yet to restart the pod. */

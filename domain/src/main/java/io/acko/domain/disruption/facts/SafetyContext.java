@@ -12,6 +12,7 @@ import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
@@ -144,6 +145,12 @@ public record SafetyContext(
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
             .isPresent()
         && !(operatorState.journal().restarts(name) && facts(name).desired())
+        && operatorState.journal().active().stream()
+            .noneMatch(
+                entry ->
+                    entry.type() instanceof DisruptionType.Repair
+                        && entry.refill().isPresent()
+                        && entry.pods().containsKey(name))
         && operatorState
             .disruption()
             .refill()

@@ -265,7 +265,13 @@ public final class DataLossDetector {
       DisruptionState state, StableClusterSnapshot stable, String pod, int replicas) {
     return state
         .refill()
-        .filter(refill -> refill.previous().equals(stable.pods().get(pod)))
+        // A broken pod may have been recreated before its refill.
+        .filter(
+            refill ->
+                refill.previous().equals(stable.pods().get(pod))
+                    || (refill.pod().equals(pod)
+                        && refill.isInProgress()
+                        && refill.startTime().isAfter(stable.since())))
         .filter(refill -> !refill.plan().awaitsMigrations() || refill.peers().size() < replicas)
         .filter(
             refill ->

@@ -14,6 +14,7 @@ import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Refill;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -72,12 +73,7 @@ public final class RefillTracker {
         .map(
             plan -> {
               Map.Entry<String, Uid> pod = restart.pods().firstEntry();
-              SortedMap<String, Uid> peers = new TreeMap<>();
-              state
-                  .lastStable()
-                  .filter(stable -> stable.clusterKey().equals(restart.clusterKey()))
-                  .ifPresent(stable -> peers.putAll(stable.pods()));
-              peers.remove(pod.getKey());
+              SortedMap<String, Uid> peers = peers(restart, state, context);
               Refill refill =
                   new Refill(
                       pod.getKey(),
@@ -91,6 +87,9 @@ public final class RefillTracker {
               if (restart.stage() == Disruption.Stage.CANCELLED) {
                 return refill.abandoned("the pod was deleted after its restart was cancelled");
               }
+              if (peers.isEmpty() && restart.type() instanceof DisruptionType.Repair) {
+                return refill.abandoned("the cluster changed while the pod was deleted");
+              }
               if (peers.isEmpty() || plan.namespaces().isEmpty()) {
                 return refill.abandoned(
                     "the other nodes could not hold all replicas of its records, which needs more pods"
@@ -101,6 +100,34 @@ public final class RefillTracker {
                   ? refill.abandoned("the operator did not observe the restart in time")
                   : refill;
             });
+  }
+
+  /** Returns the other members of the cluster that passed the checks; none if it has changed. */
+  private static SortedMap<String, Uid> peers(
+      Disruption restart, DisruptionState state, SafetyContext context) {
+    SortedMap<String, Uid> peers = new TreeMap<>();
+    if (restart.type() instanceof DisruptionType.Repair) {
+      // Without the broken pod, the cluster was never recorded as stable.
+      List<String> others =
+          context.members().stream().filter(name -> !restart.pods().containsKey(name)).toList();
+      boolean changed =
+          others.stream()
+              .anyMatch(
+                  name ->
+                      context.pod(name).isEmpty()
+                          || context
+                              .observed()
+                              .clusterKey(name)
+                              .map(restart.clusterKey()::equals)
+                              .is(false));
+      return changed ? peers : context.uids(others);
+    }
+    state
+        .lastStable()
+        .filter(stable -> stable.clusterKey().equals(restart.clusterKey()))
+        .ifPresent(stable -> peers.putAll(stable.pods()));
+    peers.keySet().removeAll(restart.pods().keySet());
+    return peers;
   }
 
   private static Refill advance(Refill stored, DisruptionState state, SafetyContext context) {

@@ -7,6 +7,7 @@ import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.NodeFailureTolerance;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
+import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -82,7 +83,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
 
   /**
    * Returns the first pod to repair: one that is down, then one that is unready, then one in a
-   * separate cluster, then one with a lost volume, then one that blocks a new cluster.
+   * separate cluster, then one with a lost volume, then one that blocks a new cluster. A broken pod
+   * that is to be refilled is last, because it needs all others.
    */
   Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
@@ -93,8 +95,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             () ->
                 first(
                     pod ->
-                        OrderedPodCreation.blocksNewCluster(
-                            observed, safety.operatorState(), pod)));
+                        OrderedPodCreation.blocksNewCluster(observed, safety.operatorState(), pod)))
+        .or(() -> due.stream().filter(this::awaitsRefill).findFirst());
   }
 
   /**
@@ -106,7 +108,11 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   private Optional<ObservedPod> first(Predicate<ObservedPod> test) {
-    return due.stream().filter(test).findFirst();
+    return due.stream().filter(pod -> test.test(pod) && !awaitsRefill(pod)).findFirst();
+  }
+
+  private boolean awaitsRefill(ObservedPod pod) {
+    return RefillRequest.repairs(safety, pod.name());
   }
 
   /**

@@ -32,7 +32,8 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     // Hibernated pods get the new revision when they resume.
     List<ObservedPod> next =
         context.resource().isHibernatedOrResuming() ? List.of() : rollout.next();
-    // Only a Ready pod can be refilled, so one that is about to become Ready is left running.
+    // An unready server that runs is not refilled, so one that is about to become Ready is left
+    // running.
     if (broken
         .or(() -> next.stream().findFirst())
         .filter(pod -> PlannedRefills.isStarting(context.observed(), context.operatorState(), pod))

@@ -101,7 +101,7 @@ public final class RefillPolicy implements ReconcilePolicy {
     }
     boolean ignoresMigrations = !refill.plan().awaitsMigrations();
     // Migrations to a node that has filled up since the restart may never end.
-    boolean stalls = !ignoresMigrations && nodes.stream().anyMatch(RefillPolicy::isFull);
+    boolean stalls = !ignoresMigrations && nodes.stream().anyMatch(AerospikeNodeInfo::isFull);
     if (stalls || !namespaces.equals(refill.plan().namespaces())) {
       return Optional.of(ObservedRefill.KEEP);
     }
@@ -125,11 +125,5 @@ public final class RefillPolicy implements ReconcilePolicy {
             .flatMap(all -> all.values().stream())
             .allMatch(one -> one.configuredReplicationFactor().known().isPresent())
         && node.namespaces().known().isPresent();
-  }
-
-  private static boolean isFull(AerospikeNodeInfo node) {
-    return node.namespaces()
-        .map(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))
-        .is(true);
   }
 }

@@ -8,12 +8,15 @@ import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.LostPodChecks;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.LostPods;
+import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StorageFailures;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.state.topology.RackTopology;
@@ -42,7 +45,12 @@ final class ChangeProblems {
             .operatorState()
             .journal()
             .current()
-            .filter(entry -> entry.stage() == Disruption.Stage.STARTED);
+            .filter(entry -> entry.stage() == Disruption.Stage.STARTED)
+            // The user has answered the failure, and needs to know why the refill waits.
+            .filter(
+                entry ->
+                    entry.pods().keySet().stream()
+                        .noneMatch(pod -> RefillRequest.repairs(input.safety(), pod)));
     return lostPod(input)
         .or(
             () ->
@@ -95,9 +103,18 @@ final class ChangeProblems {
             failed.stream().map(ObservedPod::name).collect(Collectors.joining(", ")),
             causes + "; no other pod is restarted until this is fixed");
     ObservedPod first = failed.getFirst();
+    if (first.awaitsNode()) {
+      return Optional.of(failure.withAction(PendingPods.remedy(first) + ", or revert the change"));
+    }
+    Reason cause = first.containers().problem().orElseThrow().cause();
+    boolean notCausedBySpec =
+        StorageFailures.includes(cause)
+            || (PodProblem.mayDependOnData(cause) && PodFailures.hasRun(input.observed(), first));
     return Optional.of(
-        first.awaitsNode()
-            ? failure.withAction(PendingPods.remedy(first) + ", or revert the change")
+        notCausedBySpec
+            ? failure.withAction(
+                PodProblems.withNames(
+                    cause.action(), first.name(), input.observed().resource().key()))
             : failure);
   }
 

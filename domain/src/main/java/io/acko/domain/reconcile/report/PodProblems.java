@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -24,19 +25,18 @@ final class PodProblems {
             missing(input, pod, member)
                 .map(problem -> withCause(problem, causes))
                 .ifPresent(all::add));
-    String namespace = input.observed().resource().key().namespace();
-    all.replaceAll(problem -> withCompleteCommands(problem, namespace));
+    ClusterKey key = input.observed().resource().key();
+    all.replaceAll(
+        problem -> problem.withAction(withNames(problem.action(), problem.subject(), key)));
     all.sort(Problem.BY_URGENCY);
     return all;
   }
 
-  /** The action of a reason cannot name the pod. */
-  private static Problem withCompleteCommands(Problem problem, String namespace) {
-    return problem.withAction(
-        problem
-            .action()
-            .replaceAll(
-                "kubectl (describe pod|logs)", "$0 " + problem.subject() + " -n " + namespace));
+  /** Completes the commands in the action of a reason, which cannot name the pod. */
+  static String withNames(String action, String pod, ClusterKey key) {
+    return action
+        .replaceAll("kubectl (describe pod|logs)", "$0 " + pod + " -n " + key.namespace())
+        .replace("NAME --pod POD", key.name() + " -n " + key.namespace() + " --pod " + pod);
   }
 
   private static Problem withCause(Problem member, List<Problem> causes) {

@@ -100,7 +100,10 @@ final class RefillEvents {
   private static boolean hasRefill(String pod, ClusterStatus before, ClusterStatus after) {
     Optional<Uid> member =
         before.operatorState().disruption().lastStable().map(stable -> stable.pods().get(pod));
-    return after.operatorState().disruption().refill().map(Refill::previous).equals(member);
+    Optional<Uid> requested =
+        before.operatorState().operation().map(run -> run.pendingPods().get(pod));
+    Optional<Uid> refilled = after.operatorState().disruption().refill().map(Refill::previous);
+    return refilled.equals(member) || (refilled.isPresent() && refilled.equals(requested));
   }
 
   private static ClusterEvent kept(String pod, Uid uid, String why) {

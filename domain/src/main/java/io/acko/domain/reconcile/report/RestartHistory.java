@@ -151,7 +151,7 @@ final class RestartHistory {
   static Optional<RestartReason> reason(DisruptionType type) {
     return switch (type) {
       case DisruptionType.Restart(var reason, var _) -> Optional.of(reason);
-      case DisruptionType.Repair(var reason) -> Optional.of(reason);
+      case DisruptionType.Repair(var reason, var _) -> Optional.of(reason);
       case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> Optional.empty();
     };
   }

@@ -49,7 +49,7 @@ public final class PodFailures {
   }
 
   /** Returns whether a server runs the pod's revision, or the whole cluster once did. */
-  private static boolean hasRun(ObservedCluster observed, ObservedPod pod) {
+  public static boolean hasRun(ObservedCluster observed, ObservedPod pod) {
     return observed.resource().appliedSpec().filter(spec -> hasRevision(pod, spec)).isPresent()
         || observed.pods().stream()
             .filter(ObservedPod::isServerReady)

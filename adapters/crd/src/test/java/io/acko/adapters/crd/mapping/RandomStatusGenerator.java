@@ -264,7 +264,7 @@ final class RandomStatusGenerator {
   private DisruptionType disruptionType() {
     return one(
         new DisruptionType.Restart(one(RestartReason.values()), maybe(this::refillPlan)),
-        new DisruptionType.Repair(one(RestartReason.values())),
+        new DisruptionType.Repair(one(RestartReason.values()), maybe(this::refillPlan)),
         scaleDown(),
         new DisruptionType.Hibernation());
   }

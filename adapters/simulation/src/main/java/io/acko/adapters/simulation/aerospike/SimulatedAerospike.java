@@ -102,7 +102,13 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns how the server would exit if it cannot start in this pod. */
   public Optional<ContainerExit> startupFailure(StoredObject pod) {
-    Optional<StartupError> rejection = parseConf(pod).rejected();
+    ServerConf.ParseResult parsed = parseConf(pod);
+    Optional<StartupError> rejection =
+        parsed
+            .accepted()
+            .flatMap(conf -> mesh.damagedPath(conf, new ServerPodSpec(store, pod).mounts()))
+            .map(StartupError::damagedHeader)
+            .or(parsed::rejected);
     rejection.ifPresent(
         output -> engine.addTrace("server", "refused", pod.key().name() + " " + output.text()));
     return rejection.map(

@@ -65,6 +65,11 @@ final class RefillRequests {
     return always || (pods.contains(pod.uid()) && !dropped.contains(pod.key().name()));
   }
 
+  /** Returns whether an operation asks to refill this very pod. */
+  boolean names(StoredObject pod) {
+    return pods.contains(pod.uid());
+  }
+
   /** Returns whether the spec asks for a restart of this pod, with a refill. */
   boolean isDue(StoredObject pod) {
     return pods.contains(pod.uid())

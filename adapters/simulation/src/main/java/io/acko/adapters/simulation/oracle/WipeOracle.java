@@ -6,23 +6,28 @@ import io.acko.adapters.simulation.aerospike.data.StoredRecord;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.spec.ClusterKey;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * Checks each time that a PVC with data is erased and then used again. The server that wrote the
  * data must have been stopped for a planned restart, not by a crash, an eviction or a hibernation,
  * every acknowledged record must have another copy, and enough servers must run to hold all
- * replicas.
+ * replicas. A server that fails to start may be wiped only if an operation asks for it, and then
+ * only the other copy is required.
  */
 public final class WipeOracle implements Oracle, MeshListener {
   private static final String NAMESPACE = "test";
@@ -38,6 +43,12 @@ public final class WipeOracle implements Oracle, MeshListener {
 
   /** The UIDs of the pods that the operator deleted, or whose restart was due. */
   private final Set<String> restarted = new TreeSet<>();
+
+  /** The name of each pod that has existed, by UID. */
+  private final Map<String, String> names = new TreeMap<>();
+
+  /** The UIDs of the failing pods whose refill the user asked for, and of their predecessors. */
+  private final Set<String> repaired = new TreeSet<>();
 
   /** The UIDs of the pods that may have accepted writes in isolation. */
   private final Set<String> isolated = new TreeSet<>();
@@ -76,6 +87,9 @@ public final class WipeOracle implements Oracle, MeshListener {
   public void changed(StoreChange change) {
     hibernation.changed(change);
     requests.changed(change);
+    if (change.isOfDatabasePod()) {
+      trackRepairs(change);
+    }
     if (change.isOfDatabasePod()
         && hibernation.isAllowed()
         && change.by() == StoreWriter.STATEFUL_SET_CONTROLLER
@@ -94,6 +108,22 @@ public final class WipeOracle implements Oracle, MeshListener {
             .exemptionForStop(change.by(), change.before())
             .equals(Optional.of(Exemption.USER_CONSENT))) {
       accepted.add(change.before().uid().text());
+    }
+  }
+
+  private void trackRepairs(StoreChange change) {
+    StoredObject pod = change.before();
+    names.put(change.after().uid().text(), change.key().name());
+    boolean fails =
+        !pod.pod().running()
+            && pod.pod()
+                .lastTermination()
+                .filter(end -> !end.equals(ContainerExit.KILLED))
+                .isPresent();
+    if (change.isRemoved() && fails && requests.names(pod)) {
+      names.entrySet().stream()
+          .filter(known -> known.getValue().equals(change.key().name()))
+          .forEach(known -> repaired.add(known.getKey()));
     }
   }
 
@@ -123,15 +153,22 @@ public final class WipeOracle implements Oracle, MeshListener {
         .anyMatch(pvc -> (volume + "/").startsWith(pvc.uid().text() + "/"));
   }
 
-  private void check(Server server, NodeNamespace erased) {
+  private boolean isReadable(NodeNamespace data) {
+    return !(data.node() instanceof Server server)
+        || server.isRunning()
+        || mesh.damagedPath(server.startParameters().conf(), server.startParameters().mounts())
+            .isEmpty();
+  }
 
-    if (!restarted.contains(podUid(server))) {
+  private void check(Server server, NodeNamespace erased) {
+    boolean isRepair = repaired.contains(podUid(server));
+    if (!isRepair && !restarted.contains(podUid(server))) {
       violations.report(
           this, "node " + server + " was wiped, but the operator had not restarted it");
     }
     Set<String> last = new TreeSet<>(client.currentIn(erased));
     mesh.data().stream()
-        .filter(other -> other.namespace().equals(NAMESPACE))
+        .filter(other -> other.namespace().equals(NAMESPACE) && isReadable(other))
         .flatMap(other -> client.currentIn(other).stream())
         .forEach(last::remove);
     // What the others evicted while this node was away is judged by the HistoryOracle.
@@ -143,7 +180,8 @@ public final class WipeOracle implements Oracle, MeshListener {
       exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
     } else if (!last.isEmpty()) {
       violations.report(this, "node " + server + " was wiped with the last copy of " + last);
-    } else if (restarted.contains(podUid(server))
+    } else if (!isRepair
+        && restarted.contains(podUid(server))
         && mesh.running().size() < server.setting(NAMESPACE, "replication-factor")) {
       if (accepted.contains(podUid(server))) {
         exemptions.use(Exemption.USER_CONSENT);

@@ -24,6 +24,9 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restart with refill loses no record and brings none back, whatever fails during it. */
 class RefillScenarioTest {
@@ -59,6 +63,8 @@ class RefillScenarioTest {
   private static final String OPERATION =
       """
       {"operations": [{"kind": "PodRestart", "id": "a", "podList": ["demo-0-2"], "refill": true}]}""";
+
+  private static final String COMMAND = "acko restart demo -n default --pod demo-0-2 --refill";
 
   /** A point in the refill of {@link #TARGET}, identified by the state of its pod. */
   enum Moment {
@@ -132,6 +138,28 @@ class RefillScenarioTest {
 
     void patch(String patch) {
       env.user().edit(cluster -> cluster.overlaidBy(JsonObject.of("spec", json(patch))));
+    }
+
+    /** Damages the data file of a pod, which shows when its server starts again. */
+    Run damage(String name) {
+      env.aerospike().mesh().damage(env.aerospike().server(pod(name)).orElseThrow());
+      return this;
+    }
+
+    Run crash(String name) {
+      env.aerospike().kill(pod(name));
+      env.kubernetes().crash(pod(name));
+      return after(Duration.ofMinutes(1));
+    }
+
+    Run after(Duration time) {
+      env.engine().run(time);
+      return this;
+    }
+
+    Problem problem(Reason reason) {
+      ClusterStatus status = env.user().cluster().orElseThrow().clusterStatus();
+      return status.problem(reason).orElseThrow(() -> new AssertionError(status.problems()));
     }
 
     long resurrected() {
@@ -394,6 +422,64 @@ class RefillScenarioTest {
 
     assertThat(due.holds()).isFalse();
     assertThat(store.get(pod(PEER)).orElseThrow().pod().running()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"rackConfig\": {\"maxIgnorablePods\": 1}}"})
+  @Tag("full")
+  void refillRepairsADamagedFile(String patch) {
+    Run run = new Run().apply(patch).damage(TARGET).crash(TARGET);
+    assertThat(run.problem(Reason.STORAGE_DAMAGED).action()).contains(COMMAND);
+    assertThat(run.emptied).isEmpty();
+
+    assertThat(run.apply(OPERATION).emptied).containsExactly(TARGET);
+    assertThat(run.refill().stage()).isEqualTo(Refill.Stage.COMPLETED);
+  }
+
+  @Test
+  @Tag("full")
+  void refillRepairsOneOfTwoPods() {
+    Run run = new Run().apply("{\"size\": 2}").damage(PEER).crash(PEER);
+
+    assertThat(run.apply(OPERATION.replace(TARGET, PEER)).emptied).containsExactly(PEER);
+  }
+
+  @Test
+  @Tag("full")
+  void damageThatAnUpgradeRevealsIsNotBlamedOnTheSpec() {
+    Run run = new Run().damage(TARGET);
+    run.patch(UPGRADE.replace("Refill", "Keep"));
+    assertThat(run.after(Duration.ofMinutes(3)).problem(Reason.RESTART_FAILED).action())
+        .contains(COMMAND);
+
+    assertThat(run.apply(OPERATION).emptied).containsExactly(TARGET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("full")
+  void refusesToEmptyADamagedPodAfterASecondFailure(boolean staysDown) {
+    Run run = new Run().damage(TARGET);
+    if (staysDown) {
+      run.damage(PEER);
+    }
+    run.env.kubernetes().crash(pod(PEER));
+    run.crash(TARGET).patch(OPERATION);
+
+    assertThat(run.after(Duration.ofMinutes(10)).problem(Reason.REFILL_REFUSED).message())
+        .contains(PEER + ", " + TARGET + " left since then");
+    assertThat(run.emptied).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RECREATED", "AUTHORIZED"})
+  @Tag("full")
+  void damagedPodKeepsItsStorageIfAnotherOneFailsBeforeTheWipe(Moment moment) {
+    Run run = new Run().damage(TARGET).crash(TARGET);
+    run.at(moment, one -> one.env.kubernetes().crash(pod(PEER))).patch(OPERATION);
+
+    assertThat(run.after(Duration.ofMinutes(10)).emptied).isEmpty();
+    assertThat(run.refill().stage()).isEqualTo(Refill.Stage.ABANDONED);
   }
 
   private static void stopOperator(Run run, Duration outage) {

@@ -52,7 +52,7 @@ record JournalEntryStatus(
   static JournalEntryStatus of(Disruption pending) {
     return switch (pending.type()) {
       case DisruptionType.Restart(var reason, var _) -> withType(RESTART, reason.text(), pending);
-      case DisruptionType.Repair(var reason) -> withType(REPAIR, reason.text(), pending);
+      case DisruptionType.Repair(var reason, var _) -> withType(REPAIR, reason.text(), pending);
       case DisruptionType.Hibernation _ -> withType(HIBERNATION, "", pending);
       case DisruptionType.ScaleDown _ -> withType(SCALE_DOWN, "", pending);
     };
@@ -87,7 +87,11 @@ record JournalEntryStatus(
                       known ->
                           new DisruptionType.Restart(
                               known, refill.map(RefillPlanStatus::toDomain)));
-          case REPAIR -> RestartReason.of(reason).map(DisruptionType.Repair::new);
+          case REPAIR ->
+              RestartReason.of(reason)
+                  .map(
+                      known ->
+                          new DisruptionType.Repair(known, refill.map(RefillPlanStatus::toDomain)));
           case SCALE_DOWN -> Optional.of(scaleDownType());
           case HIBERNATION -> Optional.of(new DisruptionType.Hibernation());
           default -> Optional.empty();

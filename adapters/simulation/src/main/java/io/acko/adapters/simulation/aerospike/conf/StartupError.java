@@ -11,6 +11,9 @@ import io.acko.domain.observation.PodProblem;
 public record StartupError(String text, int exitCode) {
   private static final int ABORTED = 134;
 
+  private static final String NOT_ERASED =
+      ": not an Aerospike device but not erased - check config or erase device";
+
   /** The exit code of a simulated container. The operator does not distinguish an abort. */
   public static final int IN_A_CONTAINER = 1;
 
@@ -21,8 +24,13 @@ public record StartupError(String text, int exitCode) {
             ? "WARNING (socket): "
                 + text
                 + "\nCRITICAL (service): couldn't initialize service socket"
-            : "CRITICAL (config): " + text;
+            : "CRITICAL (" + (text.endsWith(NOT_ERASED) ? "drv_ssd" : "config") + "): " + text;
     return PodProblem.NEVER_STARTED + "\n" + lines;
+  }
+
+  /** Returns the error for a file or device whose header was overwritten. */
+  public static StartupError damagedHeader(String path) {
+    return aborting(path + NOT_ERASED);
   }
 
   static StartupError of(String text) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -20,14 +21,20 @@ final class DiskStore {
   /** The {@code filesize} with which the stored data was written, in bytes. */
   private final TreeMap<NamespaceStorage, Long> fileSizes = new TreeMap<>(stored.comparator());
 
+  /** The storage whose header no server can read. */
+  private final TreeSet<NamespaceStorage> damaged = new TreeSet<>(stored.comparator());
+
   private final TreeMap<VolumePath, SystemMetadata> metadata =
       new TreeMap<>(Comparator.comparing(VolumePath::toString));
 
   /** A namespace's files and devices. Losing one of them loses all its data. */
   private record NamespaceStorage(String namespace, List<VolumePath> paths) {
     static NamespaceStorage of(Server server, ConfBlock namespace) {
+      return of(server.startParameters().mounts(), namespace);
+    }
+
+    static NamespaceStorage of(VolumeMounts mounts, ConfBlock namespace) {
       ConfBlock engine = namespace.block("storage-engine");
-      VolumeMounts mounts = server.startParameters().mounts();
       return new NamespaceStorage(
           namespace.name(),
           Stream.of("file", "device")
@@ -91,6 +98,20 @@ final class DiskStore {
     }
   }
 
+  void damage(Server server) {
+    server.startParameters().conf().namespaces().stream()
+        .filter(ServerConf::isPersistent)
+        .forEach(namespace -> damaged.add(NamespaceStorage.of(server, namespace)));
+  }
+
+  Optional<String> damagedPath(ServerConf conf, VolumeMounts mounts) {
+    return conf.namespaces().stream()
+        .map(namespace -> NamespaceStorage.of(mounts, namespace))
+        .filter(damaged::contains)
+        .map(storage -> storage.paths().getFirst().path())
+        .findFirst();
+  }
+
   List<NodeNamespace> all() {
     return List.copyOf(stored.values());
   }
@@ -107,6 +128,7 @@ final class DiskStore {
   }
 
   private List<NodeNamespace> erase(Predicate<NamespaceStorage> which) {
+    damaged.removeIf(which);
     return stored.keySet().stream().filter(which).toList().stream().map(stored::remove).toList();
   }
 

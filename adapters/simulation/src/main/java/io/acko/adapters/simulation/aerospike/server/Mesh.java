@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.aerospike.server;
 
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.data.BulkRecords;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
@@ -93,6 +94,16 @@ public final class Mesh {
         now - settings.timings().between(random, 0, (int) server.heartbeat("interval"));
     server.heartbeatGroup().ifPresent(group -> group.heartbeatsStopped(server, lastHeartbeat));
     advance(now);
+  }
+
+  /** Overwrites the headers of a server's files and devices, which it reads only at its start. */
+  public void damage(Server server) {
+    diskStore.damage(server);
+  }
+
+  /** Returns a file or device that keeps a server with this configuration from starting. */
+  public Optional<String> damagedPath(ServerConf conf, VolumeMounts mounts) {
+    return diskStore.damagedPath(conf, mounts);
   }
 
   /** Erases a volume. */

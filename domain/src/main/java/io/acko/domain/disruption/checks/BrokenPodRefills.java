@@ -1,0 +1,84 @@
+package io.acko.domain.disruption.checks;
+
+import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.EphemeralStorage;
+import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.RefillRequest;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.status.RefillPlan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Decides whether a pod whose server cannot start may be emptied (ADR 0073). That server cannot be
+ * asked what it holds, so the proof is the history since the cluster was last stable.
+ */
+public final class BrokenPodRefills {
+  private BrokenPodRefills() {}
+
+  /** Returns the plan for a repair that has passed the safety checks, if it empties its pod. */
+  public static Optional<RefillPlan> plan(SafetyContext context) {
+    return context.effect().stops() == Effect.Stops.STORED_COPY
+        ? Optional.of(new RefillPlan(emptied(context), !context.effect().endsStall()))
+        : Optional.empty();
+  }
+
+  static List<String> check(SafetyContext context) {
+    ObservedPod pod = target(context);
+    for (String name : emptied(context)) {
+      // Consent does not help here: there is nothing to fill the pod from.
+      if (!PlannedRefills.isReplicated(
+          context.nodes(), name, ObservedNamespace::configuredReplicationFactor)) {
+        return List.of(
+            "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods, or to give up its records, delete its PVCs and the pod and restore a backup"
+                .formatted(name, pod.name()));
+      }
+    }
+    // Replacing the pod also empties its emptyDir volumes.
+    Collection<String> lost =
+        EphemeralStorage.volumesAtRisk(context, pod.name()).isEmpty()
+            ? emptied(context)
+            : NamespaceFacts.names(context);
+    SortedMap<String, String> risks = new TreeMap<>();
+    lost.forEach(name -> risk(context, pod.name(), name).ifPresent(why -> risks.put(name, why)));
+    List<String> failures = context.dataLossOverride().failures(risks);
+    return failures.isEmpty() && !pod.server().isKnownToBeDown()
+        ? List.of(
+            "the server of " + pod.name() + " may run; the refill begins when it has failed again")
+        : failures;
+  }
+
+  private static Optional<String> risk(SafetyContext context, String pod, String name) {
+    boolean wasMember =
+        context
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .filter(stable -> stable.pods().containsKey(pod))
+            .isPresent();
+    if (!wasMember) {
+      return Optional.of(
+          "namespace %s may have records only on %s, which is not known to have been a member when the cluster was last stable"
+              .formatted(name, pod));
+    }
+    return NodeLossChecks.tooManyLost(context, name)
+        .or(
+            () ->
+                IncompleteReplicas.evidence(context, name)
+                    .map(why -> "namespace " + name + " " + why))
+        .map(why -> why + ", so some writes may be only on " + pod);
+  }
+
+  private static List<String> emptied(SafetyContext context) {
+    return RefillRequest.namespaces(context.spec(), context.observed().names(), target(context));
+  }
+
+  private static ObservedPod target(SafetyContext context) {
+    return context.targetPods().findFirst().orElseThrow();
+  }
+}

@@ -1,0 +1,65 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The ways in which a server aborts because of its volumes or their content, by its CRITICAL log
+ * line (server 8.1.2). The action of each reason is the cure. None follows from the spec alone.
+ */
+public final class StorageFailures {
+  private static final String DRIVER = "drv[_-]\\w+";
+  private static final String FILES = DRIVER + "|smd|udf|as";
+
+  /** The first match counts, because a failed write also names its error. */
+  private static final List<Row> TABLE =
+      List.of(
+          row(Reason.VOLUME_OUT_OF_SPACE, FILES, "No space left|quota exceeded|errno (28|122)\\b"),
+          row(
+              Reason.VOLUME_NOT_WRITABLE,
+              FILES,
+              "Permission denied|Operation not permitted|Read-only file system"),
+          row(
+              Reason.DISK_FAILED,
+              FILES,
+              "Input/output error|errno 5\\b|read failed|DEVICE FAILED write"),
+          row(
+              Reason.STORAGE_DAMAGED,
+              DRIVER,
+              "but not erased|bad n-devices|bad device-id|random signature is 0|unpack bins failed"),
+          row(Reason.STORAGE_MISMATCH, DRIVER, "previous namespace|unmatched headers"),
+          row(
+              Reason.STORAGE_FORMAT_UNSUPPORTED,
+              DRIVER,
+              "has old format|unknown version|can't change write-block-size|'single-bin' data"),
+          row(Reason.STORAGE_TRUNCATED, DRIVER, "bad pristine offset"),
+          row(
+              Reason.INDEX_EXCEEDS_MEMORY,
+              DRIVER,
+              "hit stop-writes limit|can't add record to index"),
+          row(Reason.METADATA_DAMAGED, "smd", "invalid file"));
+
+  private record Row(Reason reason, Pattern line) {}
+
+  private StorageFailures() {}
+
+  /** Returns whether the reason is one of these failures. */
+  public static boolean includes(Reason reason) {
+    return TABLE.stream().anyMatch(row -> row.reason() == reason);
+  }
+
+  /** Returns the failure that the server's last log lines show, if it is one of these. */
+  static Optional<Reason> in(String log) {
+    return TABLE.stream()
+        .filter(row -> row.line().matcher(log).find())
+        .map(Row::reason)
+        .findFirst();
+  }
+
+  private static Row row(Reason reason, String contexts, String messages) {
+    return new Row(
+        reason, Pattern.compile("CRITICAL \\((" + contexts + ")\\).*(" + messages + ")"));
+  }
+}
