@@ -46,6 +46,10 @@ public final class BrokenPodRefills {
             : NamespaceFacts.names(context);
     SortedMap<String, String> risks = new TreeMap<>();
     lost.forEach(name -> risk(context, pod.name(), name).ifPresent(why -> risks.put(name, why)));
+    // While another pod is down, consent would not let the refill begin.
+    if (context.nodes().size() < context.members().size()) {
+      return List.copyOf(risks.values());
+    }
     List<String> failures = context.dataLossOverride().failures(risks);
     return failures.isEmpty() && !pod.server().isKnownToBeDown()
         ? List.of(
