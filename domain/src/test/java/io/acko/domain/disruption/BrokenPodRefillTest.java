@@ -72,8 +72,10 @@ class BrokenPodRefillTest {
   @Test
   void doesNotWaitForMigrationsThatAreHeld() {
     cluster.pod(PEER).responses().set("statistics/migrate_partitions_remaining", "900");
-    cluster.reporting("service/migrate-threads", "0").reporting("service/migrate-max-num-incoming", "0");
- cluster.pod(POD).unreachable();
+    cluster
+        .reporting("service/migrate-threads", "0")
+        .reporting("service/migrate-max-num-incoming", "0");
+    cluster.pod(POD).unreachable();
 
     assertThat(plan()).hasValue(new RefillPlan(List.of("test"), false));
   }
