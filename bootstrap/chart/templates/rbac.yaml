@@ -108,6 +108,10 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get]
+  # Holds back a change to a PriorityClass that does not exist.
+  - apiGroups: [scheduling.k8s.io]
+    resources: [priorityclasses]
+    verbs: [get]
   {{- if .Values.webhook.enabled }}
   # Sets the caBundle of the operator's own webhook configurations.
   - apiGroups: [admissionregistration.k8s.io]

@@ -43,6 +43,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.state.storage.MetadataStorage;
+import io.acko.domain.state.storage.UnusedStorage;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -787,7 +788,8 @@ public final class TestCluster {
   private static ObservedCluster withPassedPreflights(
       ObservedCluster view, ComputationCache cache) {
     Computation.Validation validation =
-        new Computation.Validation(view.resource().withoutObservedState());
+        new Computation.Validation(
+            view.resource().withoutObservedState(), UnusedStorage.racks(view));
     return view.withPreflightPods(
         Preflight.of(view, cache).stream()
             .filter(_ -> cache.get(validation).errors(true).isEmpty())

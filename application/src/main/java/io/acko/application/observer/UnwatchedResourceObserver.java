@@ -5,6 +5,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.policy.preflight.SchedulingCheck;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.topology.PendingPods;
 
@@ -19,7 +20,8 @@ public record UnwatchedResourceObserver(ClusterObserver clusters, UnwatchedResou
 
   private ObservedCluster enriched(ObservedCluster cluster) {
     UnwatchedResourceQuery query =
-        new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster));
+        SchedulingCheck.addTo(
+            new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster)), cluster);
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

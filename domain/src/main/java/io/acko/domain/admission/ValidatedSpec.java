@@ -12,6 +12,7 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The findings of all validation rules for the spec of a cluster.
@@ -29,8 +30,17 @@ public record ValidatedSpec(
     this(findings, List.of());
   }
 
-  /** Validates the spec, both on its own and as an update of the specs in the status. */
+  /** Validates the spec of a cluster in which every rack may hold data. */
   public static ValidatedSpec of(ClusterResource resource) {
+    return of(resource, Set.of());
+  }
+
+  /**
+   * Validates the spec, both on its own and as an update of the specs in the status.
+   *
+   * @param unusedRacks the IDs of the racks whose storage no server has used
+   */
+  public static ValidatedSpec of(ClusterResource resource, Set<Integer> unusedRacks) {
     Optional<ValidationFinding> tooLarge = SpecLimits.violation(resource.rawSpec());
     if (tooLarge.isPresent()) {
       return new ValidatedSpec(List.of(tooLarge.get()));
@@ -51,10 +61,16 @@ public record ValidatedSpec(
             findings.replaceAll(
                 one ->
                     isIntroduced(one, before, resource) ? one.withSeverity(Severity.ERROR) : one));
-    running.map(input::asUpdateOf).map(RuleCatalog::sinceLastApplied).ifPresent(findings::addAll);
+    running
+        .map(before -> input.asUpdateOf(before, unusedRacks))
+        .map(RuleCatalog::sinceLastApplied)
+        .ifPresent(findings::addAll);
     return new ValidatedSpec(
         findings,
-        lastValid.map(input::asUpdateOf).map(RuleCatalog::ofSingleUpdate).orElse(List.of()));
+        lastValid
+            .map(before -> input.asUpdateOf(before, unusedRacks))
+            .map(RuleCatalog::ofSingleUpdate)
+            .orElse(List.of()));
   }
 
   /** A hibernated spec never becomes the applied one, but a resume is an update of it. */

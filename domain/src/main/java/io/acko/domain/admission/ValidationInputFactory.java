@@ -5,14 +5,18 @@ import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.DefaultClusterName;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Creates the validation input for any document, however malformed. */
 final class ValidationInputFactory {
@@ -43,7 +47,34 @@ final class ValidationInputFactory {
         configuration,
         configuration.findings(),
         Optional.empty(),
-        before);
+        before,
+        before.map(ValidationInputFactory::unusedRacks).orElse(Set.of()));
+  }
+
+  /**
+   * Admission sees no PVCs, so it goes by the status, and the reconcile repeats the rules with the
+   * PVCs. If that rejects the spec, its revert must be admitted.
+   */
+  private static Set<Integer> unusedRacks(ValidationInput stored) {
+    JsonObject status = stored.object().map("status");
+    if (!status.has("phase")) {
+      return Set.of();
+    }
+    Set<Integer> unused = new TreeSet<>();
+    stored.cluster().racks().forEach(rack -> unused.add(rack.id()));
+    status
+        .optionalMap("appliedSpec")
+        .map(ClusterSpec::read)
+        .ifPresent(applied -> applied.racks().forEach(rack -> unused.remove(rack.id())));
+    if (status
+        .objects("problems")
+        .noneMatch(problem -> problem.has("reason", Reason.PERMANENT_ERROR.text()))) {
+      status.map("pods").entries().values().stream()
+          .map(JsonValue::asMap)
+          .filter(pod -> pod.nonEmptyText("podIP").isPresent())
+          .forEach(pod -> unused.remove(pod.integer("rack").orElse(0)));
+    }
+    return unused;
   }
 
   /**
@@ -87,7 +118,8 @@ final class ValidationInputFactory {
             ? TemplateConfigValidator.findings(object.map("spec"))
             : List.of(),
         cronError,
-        before);
+        before,
+        Set.of());
   }
 
   /** Returns the names for both sides of an admission request. */

@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class PodScheduling {
 
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED = SchedulingConstraints.REQUIRED;
 
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
@@ -75,7 +75,7 @@ final class PodScheduling {
         .with("labelSelector", ManifestFragments.podSelector(names));
   }
 
-  private static JsonObject requirement(String key, String operator, String value) {
+  static JsonObject requirement(String key, String operator, String value) {
     return JsonObject.build()
         .put("key", key)
         .put("operator", operator)

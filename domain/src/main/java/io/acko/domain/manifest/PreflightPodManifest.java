@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * all of its containers run and the server serves as a cluster of one node.
  *
  * <p>Its name is a digest of its content without the rack's placement, so racks that would start
- * the same containers share one pod.
+ * the same containers share one pod, unless their scheduling constraints change.
  */
 public final class PreflightPodManifest {
   /** The kubelet stops the pod after this time, even if the operator is not running. */
@@ -145,12 +145,12 @@ public final class PreflightPodManifest {
             .with("containers", JsonArray.of(containers))
             .with("initContainers", initContainers(real))
             .with("volumes", volumes(real, files));
-    String digest = JsonDigest.of(JsonArray.of(spec, annotations));
-    JsonObject placed =
-        real.map("affinity")
-            .optionalMap("nodeAffinity")
-            .map(nodes -> spec.with("affinity", JsonObject.of("nodeAffinity", nodes)))
-            .orElse(spec);
+    SchedulingConstraints constraints = SchedulingConstraints.read(real);
+    boolean keepsPlacement =
+        SchedulingConstraints.applied(owner, rack.id(), security).equals(Optional.of(constraints));
+    JsonObject affinity = real.map("affinity").without("podAntiAffinity");
+    JsonObject placed = affinity.isEmpty() ? spec : spec.with("affinity", affinity);
+    String digest = JsonDigest.of(JsonArray.of(keepsPlacement ? spec : placed, annotations));
     return Manifest.owned(
         owner,
         names.preflightPod(digest),

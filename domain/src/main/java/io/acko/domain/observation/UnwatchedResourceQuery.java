@@ -7,6 +7,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  * @param eventsOf the objects whose Events are needed
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  * @param healthOf the Kubernetes nodes whose health is needed
+ * @param scheduling present while a change of the scheduling constraints is not applied
  */
 public record UnwatchedResourceQuery(
     SortedSet<ObjectRef> objects,
@@ -27,7 +29,8 @@ public record UnwatchedResourceQuery(
     SortedSet<String> volumes,
     List<Uid> eventsOf,
     boolean nodeAddresses,
-    SortedSet<String> healthOf) {
+    SortedSet<String> healthOf,
+    Optional<SchedulingQuery> scheduling) {
 
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
@@ -39,6 +42,17 @@ public record UnwatchedResourceQuery(
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
     eventsOf = List.copyOf(eventsOf);
     healthOf = Collections.unmodifiableSortedSet(new TreeSet<>(healthOf));
+  }
+
+  /** Creates a query that does not concern a change of the scheduling constraints. */
+  public UnwatchedResourceQuery(
+      SortedSet<ObjectRef> objects,
+      boolean listNodes,
+      SortedSet<String> volumes,
+      List<Uid> eventsOf,
+      boolean nodeAddresses,
+      SortedSet<String> healthOf) {
+    this(objects, listNodes, volumes, eventsOf, nodeAddresses, healthOf, Optional.empty());
   }
 
   /**

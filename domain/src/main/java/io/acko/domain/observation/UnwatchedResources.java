@@ -7,6 +7,7 @@ import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
  * @param nodeHealth the health of the requested Kubernetes nodes and of those in {@code
  *     volumeHosts}
  * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
+ * @param scheduling empty if it was not requested
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
@@ -32,7 +34,8 @@ public record UnwatchedResources(
     Map<Uid, List<ObservedEvent>> events,
     Reading<List<KubernetesNodeAddresses>> nodeAddresses,
     SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth,
-    SortedMap<String, String> volumeHosts) {
+    SortedMap<String, String> volumeHosts,
+    Optional<Reading<SchedulingFacts>> scheduling) {
 
   /** Nothing was read. */
   public static final UnwatchedResources NOT_QUERIED =
@@ -54,6 +57,26 @@ public record UnwatchedResources(
     events = Map.copyOf(events);
     nodeHealth = ImmutableSortedMap.copyOf(nodeHealth);
     volumeHosts = ImmutableSortedMap.copyOf(volumeHosts);
+  }
+
+  /** Creates the answer to a query that does not concern the scheduling constraints. */
+  public UnwatchedResources(
+      SortedMap<ObjectRef, ObjectLookup> objects,
+      Reading<SortedSet<String>> schedulableNodes,
+      SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
+      Map<Uid, List<ObservedEvent>> events,
+      Reading<List<KubernetesNodeAddresses>> nodeAddresses,
+      SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth,
+      SortedMap<String, String> volumeHosts) {
+    this(
+        objects,
+        schedulableNodes,
+        volumeNodes,
+        events,
+        nodeAddresses,
+        nodeHealth,
+        volumeHosts,
+        Optional.empty());
   }
 
   /** Returns the result of a lookup, which is unclear if there was none. */

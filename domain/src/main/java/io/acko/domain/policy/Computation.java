@@ -19,6 +19,7 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An expensive pure function together with all of its arguments, so that equal computations have
@@ -31,10 +32,11 @@ public sealed interface Computation<T> {
   T compute();
 
   /** Validates the spec. */
-  record Validation(ClusterResource resource) implements Computation<ValidatedSpec> {
+  record Validation(ClusterResource resource, Set<Integer> unusedRacks)
+      implements Computation<ValidatedSpec> {
     @Override
     public ValidatedSpec compute() {
-      return ValidatedSpec.of(resource);
+      return ValidatedSpec.of(resource, unusedRacks);
     }
   }
 

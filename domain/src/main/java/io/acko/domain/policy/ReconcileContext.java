@@ -26,6 +26,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.UnusedStorage;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.OperationProgress;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -97,7 +98,9 @@ public record ReconcileContext(
   public ValidatedSpec validation() {
     return resource().deleting()
         ? new ValidatedSpec(List.of())
-        : cache.get(new Computation.Validation(resource().withoutObservedState()));
+        : cache.get(
+            new Computation.Validation(
+                resource().withoutObservedState(), UnusedStorage.racks(observed())));
   }
 
   /** Returns the replication factors that a node would start with from a ConfigMap. */

@@ -219,6 +219,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
       case RECENT_WRITES_MAY_BE_LOST -> "recent writes may be lost";
       case RECORDS_UNAVAILABLE -> "records are unavailable";
       case RECORDS_MISSING, SCALE_DOWN_ROLLED_BACK -> "records were missing after a scale-down";
+      case PVC_DELETED -> "a PVC is being deleted";
       case FOREIGN_NODE -> "a foreign node may hold records";
       case BOOTSTRAP_FAILED -> "the data is not restored";
 

@@ -74,6 +74,11 @@ public enum Reason implements ApiEnum {
       Category.CONNECTIONS,
       "a server has as many client connections as proto-fd-max allows, and refuses new ones",
       "raise proto-fd-max, with spec.enableDynamicConfigUpdate so that no pod restarts"),
+  PVC_DELETED(
+      "PVCDeleted",
+      Category.OTHER,
+      "a PVC was deleted while its pod runs; Kubernetes removes it as soon as the pod is deleted",
+      "keep the pod running until its records are on another pod, in a backup or on a retained PersistentVolume"),
   PERMANENT_ERROR(
       "PermanentError",
       Category.BREAKER_OPEN,
@@ -205,6 +210,11 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a new pod would start on a PVC that an earlier pod left behind",
       "delete the PVC, or allow its reuse with the annotation acko.io/reuse-pvcs"),
+  CHANGE_UNSCHEDULABLE(
+      "ChangeUnschedulable",
+      Category.BLOCKED,
+      "the spec is not applied, because a restarted pod could not be scheduled with it",
+      "correct or revert the change, or add a Kubernetes node that fits"),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,
@@ -690,6 +700,11 @@ public enum Reason implements ApiEnum {
       Category.PROGRESS,
       "an operation is waiting for its pods to become ready",
       "wait; the message names the pods"),
+  REPLACING_STORAGE(
+      "ReplacingStorage",
+      Category.PROGRESS,
+      "a StatefulSet or PVCs that were never bound are deleted, to create them with the corrected storage",
+      "wait; if it takes long, check the finalizers of the object that the message names"),
   PREFLIGHT_RUNNING(
       "PreflightRunning",
       Category.PROGRESS,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.observation.ClusterResource;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ComputationCacheTest {
@@ -46,6 +47,6 @@ class ComputationCacheTest {
   }
 
   private static Computation.Validation validation(int size) {
-    return new Computation.Validation(Clusters.resource(Clusters.spec(size)));
+    return new Computation.Validation(Clusters.resource(Clusters.spec(size)), Set.of());
   }
 }

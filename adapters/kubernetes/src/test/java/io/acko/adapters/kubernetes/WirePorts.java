@@ -103,7 +103,8 @@ final class WirePorts implements KubernetesPorts {
           read.events(),
           read.nodeAddresses(),
           health,
-          read.volumeHosts());
+          read.volumeHosts(),
+          read.scheduling());
     };
   }
 

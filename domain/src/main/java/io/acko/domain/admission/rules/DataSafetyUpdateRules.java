@@ -170,6 +170,7 @@ final class DataSafetyUpdateRules {
       before
           .cluster()
           .rack(rack.id())
+          .filter(old -> !after.unusedRacks().contains(old.id()))
           .filter(old -> wereCreated(claims(before.cluster(), old)))
           .ifPresent(
               old ->

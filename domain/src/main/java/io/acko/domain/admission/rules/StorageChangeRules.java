@@ -105,7 +105,10 @@ final class StorageChangeRules {
         Stream.of(before, after).anyMatch(one -> one.cluster().lifecycle().isHibernated());
     return written(before).filter(_ -> before.isComplete() && after.isComplete()).stream()
         .flatMap(
-            spec -> spec.racks().stream().map(rack -> new Change(spec, after, rack, hibernated)));
+            spec ->
+                spec.racks().stream()
+                    .filter(rack -> !after.unusedRacks().contains(rack.id()))
+                    .map(rack -> new Change(spec, after, rack, hibernated)));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param cronError why the cron expression of a schedule is invalid
  * @param before the stored state; empty for a new resource, and when the stored state itself is
  *     validated
+ * @param unusedRacks the IDs of the racks whose storage no server has used, so that it may change
  */
 public record ValidationInput(
     ValidatedResourceKind kind,
@@ -34,10 +36,11 @@ public record ValidationInput(
     ConfigValidator configuration,
     List<ValidationFinding> configFindings,
     Optional<String> cronError,
-    Optional<ValidationInput> before) {
+    Optional<ValidationInput> before,
+    Set<Integer> unusedRacks) {
 
   /** Returns this input as an update of another state. */
-  public ValidationInput asUpdateOf(ValidationInput other) {
+  public ValidationInput asUpdateOf(ValidationInput other, Set<Integer> unused) {
     return new ValidationInput(
         kind,
         object,
@@ -48,7 +51,8 @@ public record ValidationInput(
         configuration,
         configFindings,
         cronError,
-        Optional.of(other));
+        Optional.of(other),
+        unused);
   }
 
   /** Returns the spec as the user wrote it. */

@@ -5,6 +5,9 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import java.time.Duration;
@@ -57,9 +60,8 @@ public record EvictionChecks(SafetyContext context) {
   /** A PDB cannot choose the pod, so each member is judged together with its successors. */
   private Optional<FailedSafetyCheck> risk(int count) {
     List<String> members = context.members();
-    // The drain of a single node could never finish otherwise.
     if (members.size() <= 1) {
-      return Optional.empty();
+      return members.stream().findFirst().flatMap(this::deletedPvcOfSingleNode);
     }
     // Nodes that are still forming their first cluster report too few replicas.
     if (context.neverFormed()) {
@@ -79,6 +81,29 @@ public record EvictionChecks(SafetyContext context) {
     return comingSingleReplicas();
   }
 
+  /**
+   * A single node is evicted although it has the only copy, or its drain could never finish. The
+   * exception is for records that the spec promises to keep.
+   */
+  private Optional<FailedSafetyCheck> deletedPvcOfSingleNode(String pod) {
+    List<Pvc> deleted = ClusterPvcs.of(context.observed()).beingDeleted(pod);
+    if (deleted.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<String> notPersistent =
+        NonPersistentNamespaces.causes(context.spec(), context.observed().names()).keySet();
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : ReplicationFactors.of(context.spec()).namespaces()) {
+      if (!notPersistent.contains(name)) {
+        risks.put(
+            name,
+            "%s has the only copy of namespace %s, and its PVC %s is being deleted"
+                .formatted(pod, name, deleted.getFirst().object().ref().name()));
+      }
+    }
+    return unlessAccepted(risks);
+  }
+
   /** The PDB must close before the nodes have the factor of the spec, not a reconcile later. */
   private Optional<FailedSafetyCheck> comingSingleReplicas() {
     SortedMap<String, String> risks = new TreeMap<>();
@@ -90,6 +115,10 @@ public record EvictionChecks(SafetyContext context) {
                 risks.put(name, "namespace " + name + " has replication factor 1 in the spec");
               }
             });
+    return unlessAccepted(risks);
+  }
+
+  private Optional<FailedSafetyCheck> unlessAccepted(SortedMap<String, String> risks) {
     return risks.isEmpty()
         ? Optional.empty()
         : context.dataLossOverride().failures(risks).stream()

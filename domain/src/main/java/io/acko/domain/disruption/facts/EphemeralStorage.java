@@ -2,12 +2,12 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class EphemeralStorage {
    */
   static boolean hasNoPersistentData(ObservedCluster observed, RackTopology topology, String pod) {
     return hasOnlyPvcs(
-        topology, pod, pvc -> observed.object(pvc).filter(EphemeralStorage::isUnbound).isPresent());
+        topology, pod, pvc -> observed.object(pvc).filter(Pvc::isUnbound).isPresent());
   }
 
   /** Returns whether a pod has no hostPath volume, and each of its PVCs passes the test. */
@@ -59,11 +59,6 @@ public final class EphemeralStorage {
                     .map(one -> ObjectNames.pvc(one.text("metadata", "name").orElse(""), pod))
                     .allMatch(test))
         .isPresent();
-  }
-
-  static boolean isUnbound(ObservedObject pvc) {
-    return pvc.body().text("status", "phase").orElse("Pending").equals("Pending")
-        && pvc.body().text("spec", "volumeName").orElse("").isEmpty();
   }
 
   /** Returns the emptyDir volumes of a pod that may hold records. */

@@ -6,6 +6,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.StableClusterSnapshot;
@@ -92,7 +93,7 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
   }
 
   private static boolean isUnused(ObservedObject pvc, Optional<Instant> podCreated) {
-    return EphemeralStorage.isUnbound(pvc)
+    return Pvc.isUnbound(pvc)
         || pvc.creationTime()
             .filter(time -> isBefore(podCreated, time.plus(CREATED_TOGETHER)))
             .isPresent();

@@ -36,8 +36,7 @@ public final class RestartDataLoss {
     if (LostPods.replacesPvcs(context, pod)) {
       return Optional.of("replaceLostPodsAfter deletes the local PVC");
     }
-    if (ClusterPvcs.of(context.observed()).all().stream()
-        .anyMatch(pvc -> pvc.pod().equals(pod) && pvc.object().terminating())) {
+    if (!ClusterPvcs.of(context.observed()).beingDeleted(pod).isEmpty()) {
       return Optional.of("a PVC of the pod is being deleted");
     }
     // No spec counts as applied during a stall, so each further enlargement would be blocked.

@@ -76,6 +76,16 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
         : List.copyOf(byName.values());
   }
 
+  /** Returns the existing racks whose pods must be protected from the spec. It may be invalid. */
+  static List<Rack> untestedRacks(ObservedCluster observed) {
+    RackTopology topology = RackTopology.of(observed);
+    List<Rack> racks =
+        observed.spec().racks().stream()
+            .filter(rack -> isUntested(observed, topology, rack))
+            .toList();
+    return racks.isEmpty() || isBroken(observed, topology) ? List.of() : racks;
+  }
+
   /** Returns whether the spec would restart pods of the rack with a revision that never ran. */
   private static boolean isUntested(ObservedCluster observed, RackTopology topology, Rack rack) {
     Optional<ObservedObject> set =
@@ -160,6 +170,16 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
     return problem()
         .filter(problem -> lacksRoom(problem) || isInconclusive(problem))
         .map(Preflight::describe);
+  }
+
+  /** Returns why the scheduler has found no Kubernetes node for the pod. */
+  Optional<String> schedulerRejection() {
+    return pod().filter(ObservedPod::awaitsNode).flatMap(ObservedPod::problem);
+  }
+
+  /** Returns the Kubernetes node that the scheduler has chosen. */
+  Optional<String> node() {
+    return pod().flatMap(ObservedPod::nodeName);
   }
 
   /** The kubelet rejects a pod with a reason such as {@code OutOfmemory} if its node is full. */

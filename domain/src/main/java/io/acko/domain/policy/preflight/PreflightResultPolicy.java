@@ -10,14 +10,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Holds back a change until each of its preflights has passed or was skipped. */
+/**
+ * Holds back a change until its pods can be scheduled, and each of its preflights has passed or was
+ * skipped.
+ */
 public final class PreflightResultPolicy implements ReconcilePolicy {
-  /** No watch event reports a volume that cannot be mounted. */
+  /** No watch event reports a volume that cannot be mounted, or a new Kubernetes node. */
   private static final Duration RECHECK = Duration.ofSeconds(30);
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<Preflight> all = Preflight.of(context.observed(), context.cache());
+    // Before the failures, because a preflight pod can reach its deadline during this wait.
+    Optional<String> obstacle = SchedulingCheck.of(context.observed()).obstacle(all);
+    if (obstacle.isPresent()) {
+      return PolicyResult.waitFor(Reason.CHANGE_UNSCHEDULABLE, obstacle.get(), RECHECK);
+    }
     Optional<Failure> failure =
         all.stream()
             .flatMap(preflight -> preflight.failure(context.now()).stream())

@@ -9,6 +9,7 @@ import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
@@ -88,6 +89,14 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                     statefulSet(
                         context, rack, ScaleUpCalculator.replicas(context.observed(), one))))
         .orElse(List.of());
+  }
+
+  /** Returns whether mutating admission has changed the PVC templates, as it would do again. */
+  static boolean hasMutatedClaims(ReconcileContext context, Rack rack, RackStatefulSet set) {
+    return StatefulSetMutations.changedFields(
+            statefulSet(context, rack, set.replicas()), set.object())
+        .stream()
+        .anyMatch(field -> field.startsWith("spec.volumeClaimTemplates"));
   }
 
   private static int claims(ObservedObject set) {

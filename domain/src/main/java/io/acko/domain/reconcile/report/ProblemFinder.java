@@ -46,6 +46,7 @@ final class ProblemFinder {
     all.addAll(health.serviceProblems());
     all.addAll(FeatureProblems.of(input));
     all.addAll(notes(input, health));
+    all.addAll(DeletedPvcProblems.of(input));
     all.addAll(failedExpansions(input.observed()));
     all.addAll(ignoredRestarts(input.observed()));
     // A change that is under way may move the replicas.

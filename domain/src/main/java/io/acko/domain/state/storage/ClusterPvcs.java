@@ -31,6 +31,11 @@ public record ClusterPvcs(List<Pvc> all) {
     return new ClusterPvcs(all);
   }
 
+  /** Returns the PVCs of a pod that are being deleted. Only that pod still keeps them. */
+  public List<Pvc> beingDeleted(String pod) {
+    return all.stream().filter(pvc -> pvc.pod().equals(pod) && pvc.object().terminating()).toList();
+  }
+
   /** Returns the cluster UID label of a PVC. */
   public static Optional<String> clusterUid(ObservedObject pvc) {
     return pvc.label(ObjectNames.CLUSTER_UID_LABEL);

@@ -43,6 +43,12 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return ClusterPvcs.clusterUid(object).isPresent() && !isMarkedBy(cluster);
   }
 
+  /** Returns whether a PVC has never had a volume. */
+  public static boolean isUnbound(ObservedObject pvc) {
+    return pvc.body().text("status", "phase").orElse("Pending").equals("Pending")
+        && pvc.body().text("spec", "volumeName").orElse("").isEmpty();
+  }
+
   /** Returns whether its phase is Bound. */
   public boolean isBound() {
     return object.body().text("status", "phase").equals(Optional.of("Bound"));

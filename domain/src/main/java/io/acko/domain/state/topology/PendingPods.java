@@ -91,7 +91,8 @@ public final class PendingPods {
         query.volumes(),
         events,
         query.nodeAddresses(),
-        query.healthOf());
+        query.healthOf(),
+        query.scheduling());
   }
 
   /** Returns whether the cause of a wait may appear or change without a watch event. */

@@ -14,9 +14,12 @@ import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
+import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.time.Duration;
@@ -25,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -97,7 +101,56 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         events,
         query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"),
         health,
-        hosts);
+        hosts,
+        query.scheduling().map(asked -> nodes.flatMap(all -> scheduling(cluster, asked, all))));
+  }
+
+  private Reading<SchedulingFacts> scheduling(
+      ClusterKey cluster, SchedulingQuery query, List<JsonObject> nodes) {
+    Map<JsonObject, Set<String>> matching = new LinkedHashMap<>();
+    query
+        .selectors()
+        .forEach(
+            selector -> matching.put(selector, NodeAffinityMatcher.of(selector).matching(nodes)));
+    Map<String, List<JsonObject>> pods = new TreeMap<>();
+    for (String node : query.nodesToInspect(schedulable(nodes), matching)) {
+      switch (podsOn(cluster, node)) {
+        case Reading.Known<List<JsonObject>>(List<JsonObject> found) -> pods.put(node, found);
+        case Reading.Unknown<List<JsonObject>>(String why) -> {
+          return new Reading.Unknown<>(why);
+        }
+      }
+    }
+    Set<String> missing = new TreeSet<>();
+    for (String name : query.priorityClasses()) {
+      switch (reader.object(
+          ApiPath.clusterScoped("scheduling.k8s.io/v1", "priorityclasses", name),
+          "PriorityClasses")) {
+        case ReadResult.Found<JsonObject> _ -> {}
+        case ReadResult.NotFound<JsonObject> _ -> missing.add(name);
+        case ReadResult.Unknown<JsonObject>(String why) -> {
+          return new Reading.Unknown<>(why);
+        }
+      }
+    }
+    return new Reading.Known<>(new SchedulingFacts(nodes, matching, pods, missing));
+  }
+
+  /** An operator that is limited to some namespaces may not list the pods of all. */
+  private Reading<List<JsonObject>> podsOn(ClusterKey cluster, String node) {
+    String selector = "spec.nodeName=" + node + ",status.phase!=Succeeded,status.phase!=Failed";
+    ApiPath everywhere = ApiPath.inAllNamespaces(ObjectKind.POD).with("fieldSelector", selector);
+    Reading<List<JsonObject>> pods =
+        switch (reader.listOfKind(everywhere, /* optional= */ true)) {
+          case ReadResult.Found(JsonObject list) -> new Reading.Known<>(list.list("items").maps());
+          case ReadResult.Unknown<JsonObject>(String why) -> new Reading.Unknown<>(why);
+          case ReadResult.NotFound<JsonObject> _ ->
+              reader.items(
+                  ApiPath.collection(cluster.namespace(), "v1", "pods")
+                      .with("fieldSelector", selector));
+        };
+    return pods.map(
+        all -> all.stream().map(pod -> UncachedReader.stripped(pod).without("status")).toList());
   }
 
   private Reading<KubernetesNodeHealth> health(String node) {

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.Quantity;
 import java.util.Optional;
 
 /**
@@ -21,6 +22,9 @@ public record NodeCapacity(int pods, Optional<String> taint) {
   /** A zone without Kubernetes nodes. Every other zone has all nodes. */
   public static final String EMPTY_ZONE = "empty-zone";
 
+  /** The allocatable memory of every Kubernetes node. */
+  public static final String MEMORY = "1Ti";
+
   public static NodeCapacity tainted(String key) {
     return new NodeCapacity(DEFAULT.pods, Optional.of(key));
   }
@@ -28,8 +32,21 @@ public record NodeCapacity(int pods, Optional<String> taint) {
   /** Whether a pod with this spec fits next to the given number of pods. */
   boolean fits(JsonObject spec, long others) {
     return others < pods
-        && !requiresEmptyZone(spec)
+        && fitsSomeNode(spec)
         && taint.stream().allMatch(key -> tolerates(spec, key));
+  }
+
+  /** Whether an empty Kubernetes node without taints could run a pod with this spec. */
+  public static boolean fitsSomeNode(JsonObject spec) {
+    return !requiresEmptyZone(spec)
+        && spec.objects("containers")
+            .flatMap(
+                one ->
+                    one
+                        .text("resources", "requests", "memory")
+                        .or(() -> one.text("resources", "limits", "memory"))
+                        .stream())
+            .noneMatch(memory -> Quantity.isLarger(memory, MEMORY));
   }
 
   private static boolean requiresEmptyZone(JsonObject spec) {

@@ -67,6 +67,9 @@ final class PvcController implements StoreChange.Listener {
   }
 
   private void provide(StoredObject claim) {
+    if (claim.spec().has("storageClassName", SimulatedKubernetes.ABSENT_STORAGE_CLASS)) {
+      return;
+    }
     engine.after(
         random.between(SHORTEST_BINDING, LONGEST_BINDING).plus(delay),
         () -> report(claim, bound(claim)));

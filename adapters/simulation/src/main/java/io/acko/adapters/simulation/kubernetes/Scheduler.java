@@ -1,15 +1,20 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.Rack;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Binds pods to the least loaded eligible Kubernetes node once their PVCs are bound. */
@@ -81,6 +86,36 @@ final class Scheduler implements StoreChange.Listener {
     open.removeAll(closed);
     open.removeAll(unreachable.keySet());
     return open;
+  }
+
+  /** Returns what the Node object of a node says about scheduling. */
+  JsonObject nodeObject(String host) {
+    NodeCapacity room = rooms.getOrDefault(host, NodeCapacity.DEFAULT);
+    JsonObject labels =
+        JsonObject.ofTexts(
+            Map.of(Rack.HOSTNAME_LABEL, host, Rack.ZONE_LABEL, SimulatedKubernetes.zoneOf(host)));
+    List<JsonObject> taints =
+        room.taint().stream()
+            .map(key -> JsonObject.ofTexts(Map.of("key", key, "effect", "NoSchedule")))
+            .toList();
+    JsonObject allocatable =
+        JsonObject.ofTexts(
+            Map.of(
+                "pods", String.valueOf(room.pods()), "memory", NodeCapacity.MEMORY, "cpu", "1000"));
+    return JsonObject.build()
+        .put("metadata", JsonObject.of("name", host).with("labels", labels))
+        .put("spec", JsonObject.of("taints", JsonArray.of(taints)))
+        .put("status", JsonObject.of("allocatable", allocatable))
+        .build();
+  }
+
+  /** Returns the nodes that a required node affinity matches. */
+  Set<String> matching(JsonObject selector) {
+    JsonObject affinity = JsonObject.of("requiredDuringSchedulingIgnoredDuringExecution", selector);
+    JsonObject spec = JsonObject.of("affinity", JsonObject.of("nodeAffinity", affinity));
+    return nodes.stream()
+        .filter(host -> NodeCapacity.fitsSomeNode(spec) && mayRunOn(spec, host))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private void requeueUnscheduled() {

@@ -1,11 +1,13 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -15,6 +17,9 @@ import java.util.function.Predicate;
 public final class SimulatedKubernetes {
   /** The zones of the Kubernetes nodes. A pod that requires any other zone may run anywhere. */
   public static final List<String> ZONES = List.of("east", "north", "west");
+
+  /** A StorageClass that does not exist, so that its PVCs stay Pending. */
+  public static final String ABSENT_STORAGE_CLASS = "absent";
 
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
@@ -160,6 +165,16 @@ public final class SimulatedKubernetes {
   /** Returns the schedulable Kubernetes nodes. */
   public SortedSet<String> schedulableNodes() {
     return scheduler.schedulableNodes();
+  }
+
+  /** Returns the labels, taints and allocatable resources of a node, as in its Node object. */
+  public JsonObject nodeObject(String node) {
+    return scheduler.nodeObject(node);
+  }
+
+  /** Returns the Kubernetes nodes that a required node affinity matches. */
+  public Set<String> nodesMatching(JsonObject selector) {
+    return scheduler.matching(selector);
   }
 
   /** Cordons or uncordons a Kubernetes node. */

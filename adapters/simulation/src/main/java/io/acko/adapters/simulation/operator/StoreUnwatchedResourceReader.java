@@ -6,10 +6,13 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
@@ -17,12 +20,17 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads unwatched resources from the store. All CRDs are installed and no volume is node-local. */
+/**
+ * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, and no volume is
+ * node-local.
+ */
 final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;
 
@@ -52,7 +60,26 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
                 kubernetes.nodes().stream().map(CachedClusterObserver::addressesOf).toList())
             : new Reading.Unknown<>("not requested"),
         health,
-        Collections.emptySortedMap());
+        Collections.emptySortedMap(),
+        query.scheduling().map(asked -> new Reading.Known<>(scheduling(asked))));
+  }
+
+  private SchedulingFacts scheduling(SchedulingQuery query) {
+    Map<JsonObject, Set<String>> matching = new LinkedHashMap<>();
+    query
+        .selectors()
+        .forEach(selector -> matching.put(selector, kubernetes.nodesMatching(selector)));
+    Map<String, List<JsonObject>> pods = new TreeMap<>();
+    for (String node : query.nodesToInspect(kubernetes.schedulableNodes(), matching)) {
+      pods.put(
+          node,
+          kubernetes.store().list(Kinds.POD).stream()
+              .filter(pod -> pod.pod().node().equals(node))
+              .map(StoredObject::body)
+              .toList());
+    }
+    return new SchedulingFacts(
+        kubernetes.nodes().stream().map(kubernetes::nodeObject).toList(), matching, pods, Set.of());
   }
 
   private List<ObservedEvent> events(Uid object) {

@@ -190,6 +190,11 @@ final class ExpectedState {
         // With one replica on several nodes, every eviction loses writes.
         .filter(
             _ -> spec.size() == 1 || !ReplicationFactors.of(spec).byNamespace().containsValue(1))
+        // A single node would lose its records with a PVC that is being deleted.
+        .filter(
+            _ ->
+                spec.size() > 1
+                    || store.list(Kinds.PVC).stream().noneMatch(StoredObject::terminating))
         // A hibernated cluster has no pods to evict.
         .filter(_ -> !spec.disruptionBudgetDisabled() && !isHibernated())
         .map(most -> "the PDB has maxUnavailable " + most.asText().orElse("") + cause);

@@ -96,9 +96,7 @@ public final class LastReplicaOracle implements Oracle {
   List<String> lastReplicasOn(StoredObject pod, StoreWriter by, boolean returns) {
     Optional<Server> server = aerospike.server(pod.key()).filter(Server::isRunning);
     boolean downtimeOnly =
-        returns
-            && !pod.pvcNames().isEmpty()
-            && (history.hasFault() || aerospike.mesh().running().size() == 1);
+        returns && keepsPvcs(pod) && (history.hasFault() || aerospike.mesh().running().size() == 1);
     if (server.isEmpty() || downtimeOnly) {
       return List.of();
     }
@@ -113,6 +111,13 @@ public final class LastReplicaOracle implements Oracle {
     Optional<Exemption> exemption = history.exemptionForStop(by, pod).filter(_ -> !held.isEmpty());
     exemption.ifPresent(exemptions::use);
     return exemption.isPresent() ? List.of() : List.copyOf(held);
+  }
+
+  private boolean keepsPvcs(StoredObject pod) {
+    return !pod.pvcNames().isEmpty()
+        && pod.pvcNames().stream()
+            .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
+            .noneMatch(StoredObject::terminating);
   }
 
   /** Returns the keys for which the server has the acknowledged value. */

@@ -13,8 +13,9 @@ import java.util.Set;
 
 /**
  * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind. It
- * may adopt the PVCs and the ownerless objects of a former cluster with the same name. A stale read
- * may cause writes for a deleted cluster; garbage collection removes those objects.
+ * may adopt the PVCs and the ownerless objects of a former cluster with the same name, and delete
+ * its PVCs that were never bound. A stale read may cause writes for a deleted cluster; garbage
+ * collection removes those objects.
  */
 public final class OwnershipOracle implements Oracle {
   private final ObjectStore store;
@@ -35,11 +36,16 @@ public final class OwnershipOracle implements Oracle {
     boolean owned =
         change.isOf(Kinds.PVC)
             ? isOfACluster(change.before())
+                || (change.isRemoved() && wasNeverBound(change.before()))
                 || (change.kind() == StoreChange.Kind.MODIFIED && isTakenOver(change))
             : isOwned(change.before()) || isLate(change) || isAdopted(change);
     if (part && change.by() == StoreWriter.OPERATOR && !owned) {
       violations.report(this, change.kind() + " of " + change.key() + ", which no cluster owns");
     }
+  }
+
+  private static boolean wasNeverBound(StoredObject claim) {
+    return claim.body().text("status", "phase").orElse("Pending").equals("Pending");
   }
 
   /** Whether an existing cluster becomes the owner of an ownerless object with its label. */

@@ -35,6 +35,7 @@ import io.acko.adapters.simulation.oracle.ReconcileObservations;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
+import io.acko.adapters.simulation.oracle.SchedulableChangeOracle;
 import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
@@ -118,6 +119,7 @@ final class OracleSet {
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
+        new SchedulableChangeOracle(store, violations),
         new VolumeSizeOracle(store, env.aerospike(), violations),
         new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));

@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.engine.decision.FaultScheduler.PlannedAction;
 import io.acko.adapters.simulation.engine.decision.ScheduledAction;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
 import java.util.List;
@@ -78,6 +79,14 @@ final class RevertWorkload {
       env.user().applySpec();
       engine.run(EDITING);
       apply(one -> one.size(size));
+    } else if (scheduler.flag(
+        "cluster",
+        "created with an absent storage class",
+        pvcs && engine.seed().stream("storage-class").happens(0.3))) {
+      apply(one -> one.storageClass(SimulatedKubernetes.ABSENT_STORAGE_CLASS));
+      engine.run(EDITING);
+      apply(one -> one.storageClass(""));
+      engine.runUntil(new TrueClusterHealth(env)::isHealthy, CREATION);
     } else {
       env.user().applySpec();
       engine.runUntil(new TrueClusterHealth(env)::isHealthy, CREATION);

@@ -40,6 +40,7 @@ public final class SpecBuilder {
   private boolean hibernated;
   private Optional<String> replaceLostPodsAfter = Optional.empty();
   private boolean localPvcs;
+  private Optional<String> storageClass = Optional.empty();
   private Optional<Duration> maxMigrationHold = Optional.empty();
   private Optional<String> migrationSpeed = Optional.empty();
   private JsonObject serviceParameters = JsonObject.EMPTY;
@@ -528,12 +529,18 @@ public final class SpecBuilder {
             .build();
   }
 
+  /** Sets the class of the PVCs; the empty string stands for the default one. */
+  SpecBuilder storageClass(String name) {
+    storageClass = Optional.of(name).filter(text -> !text.isEmpty());
+    return this;
+  }
+
   private JsonObject storage() {
     JsonObject claim =
         JsonObject.build()
             .put("size", 10 * storageFactor + "Gi")
             .put("volumeMode", "Filesystem")
-            .putText("storageClass", Optional.of("local").filter(_ -> localPvcs))
+            .putText("storageClass", localPvcs ? Optional.of("local") : storageClass)
             .build();
     JsonValue volume =
         JsonObject.build()

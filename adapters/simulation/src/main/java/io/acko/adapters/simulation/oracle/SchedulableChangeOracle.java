@@ -1,0 +1,54 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that the StatefulSet of a running rack never gets a pod template that no Kubernetes node
+ * can run. The next restart or eviction would cost a pod.
+ */
+public final class SchedulableChangeOracle implements Oracle {
+  private final ObjectStore store;
+  private final OracleViolations violations;
+
+  public SchedulableChangeOracle(ObjectStore store, OracleViolations violations) {
+    this.store = store;
+    this.violations = violations;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    if (!change.isOf(Kinds.STATEFUL_SET) || change.by() != StoreWriter.OPERATOR) {
+      return;
+    }
+    if (isSchedulable(change.before())
+        && !isSchedulable(change.after())
+        && isRunning(change.before())) {
+      violations.report(this, change.key() + " got a pod template that no Kubernetes node can run");
+    }
+  }
+
+  private static boolean isSchedulable(StoredObject set) {
+    return NodeCapacity.fitsSomeNode(set.spec().map("template").map("spec"));
+  }
+
+  /** Pods that are new, about to be removed, hibernating or resuming are not protected. */
+  private boolean isRunning(StoredObject set) {
+    List<String> desired =
+        store.list(Kinds.CLUSTER).stream()
+            .filter(cluster -> cluster.clusterStatus().appliedSpec().isPresent())
+            .filter(cluster -> cluster.clusterStatus().operatorState().hibernation().isEmpty())
+            .flatMap(cluster -> new ExpectedState(store, cluster).podNames().stream())
+            .toList();
+    return store.list(Kinds.POD).stream()
+        .filter(
+            pod -> pod.owner().equals(Optional.of(set.uid())) && desired.contains(pod.key().name()))
+        .anyMatch(pod -> pod.pod().ready() && !pod.terminating());
+  }
+}

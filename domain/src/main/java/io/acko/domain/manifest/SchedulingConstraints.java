@@ -1,0 +1,138 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.spec.Rack;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The parts of a pod spec that decide where the pod can run. Preferences are left out.
+ *
+ * @param nodeAffinity the required one, with {@code nodeSelectorTerms}; empty if there is none
+ * @param podAffinity the required terms, like {@code podAntiAffinity}
+ * @param spread the topology spread constraints that keep a pod from being scheduled
+ * @param requests the amount of each resource that the whole pod takes, including {@code pods}
+ */
+public record SchedulingConstraints(
+    JsonObject nodeSelector,
+    JsonObject nodeAffinity,
+    List<JsonObject> podAffinity,
+    List<JsonObject> podAntiAffinity,
+    List<JsonObject> tolerations,
+    List<JsonObject> spread,
+    Optional<String> priorityClass,
+    SortedMap<String, BigDecimal> requests) {
+  static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+
+  /** Reads the spec of a pod or a pod template. */
+  public static SchedulingConstraints read(JsonObject podSpec) {
+    JsonObject affinity = podSpec.map("affinity");
+    return new SchedulingConstraints(
+        podSpec.map("nodeSelector"),
+        affinity.map("nodeAffinity").map(REQUIRED),
+        affinity.objects("podAffinity", REQUIRED).toList(),
+        affinity.objects("podAntiAffinity", REQUIRED).toList(),
+        podSpec.list("tolerations").maps(),
+        podSpec
+            .objects("topologySpreadConstraints")
+            .filter(one -> !one.has("whenUnsatisfiable", "ScheduleAnyway"))
+            .toList(),
+        podSpec.nonEmptyText("priorityClassName"),
+        requestsOf(podSpec));
+  }
+
+  /** Returns the constraints that a valid spec gives the pods of a rack. */
+  public static SchedulingConstraints of(
+      ObjectNames names, ClusterSpec spec, Rack rack, DefaultSecurityContext security) {
+    return read(new PodTemplate(names, spec, rack, Optional.empty(), security).build().map("spec"));
+  }
+
+  /** Returns the constraints of a rack in the last applied spec, if that has the rack. */
+  public static Optional<SchedulingConstraints> applied(
+      ClusterResource owner, int rack, DefaultSecurityContext security) {
+    return owner
+        .appliedSpec()
+        .flatMap(spec -> spec.rack(rack).map(one -> of(owner.names(), spec, one, security)));
+  }
+
+  /** Returns the node selector in the form of a node affinity; empty if there is none. */
+  public JsonObject nodeSelectorAsAffinity() {
+    if (nodeSelector.isEmpty()) {
+      return JsonObject.EMPTY;
+    }
+    List<JsonObject> labels =
+        nodeSelector.texts().entrySet().stream()
+            .map(label -> PodScheduling.requirement(label.getKey(), "In", label.getValue()))
+            .toList();
+    return JsonObject.of(
+        "nodeSelectorTerms", JsonArray.of(JsonObject.of("matchExpressions", JsonArray.of(labels))));
+  }
+
+  /** Returns the requested amount of a resource. */
+  public BigDecimal request(String resource) {
+    return requests.getOrDefault(resource, BigDecimal.ZERO);
+  }
+
+  /** Returns whether no taint of a Node object keeps the pod away. */
+  public boolean tolerates(JsonObject node) {
+    return node.objects("spec", "taints")
+        .filter(taint -> !taint.has("effect", "PreferNoSchedule"))
+        .allMatch(taint -> tolerations.stream().anyMatch(toleration -> covers(toleration, taint)));
+  }
+
+  private static boolean covers(JsonObject toleration, JsonObject taint) {
+    boolean isForTaint =
+        Stream.of("key", "effect")
+            .allMatch(
+                field ->
+                    toleration
+                        .nonEmptyText(field)
+                        .map(text -> taint.has(field, text))
+                        .orElse(true));
+    return isForTaint
+        && (toleration.has("operator", "Exists")
+            || toleration.nonEmptyText("value").equals(taint.nonEmptyText("value")));
+  }
+
+  /** Init containers run one at a time, except those that are sidecars. */
+  private static SortedMap<String, BigDecimal> requestsOf(JsonObject podSpec) {
+    SortedMap<String, BigDecimal> total = new TreeMap<>(Map.of("pods", BigDecimal.ONE));
+    List<JsonObject> init = podSpec.list("initContainers").maps();
+    Stream.concat(
+            podSpec.objects("containers"),
+            init.stream().filter(one -> one.has("restartPolicy", "Always")))
+        .forEach(
+            container ->
+                amounts(container)
+                    .forEach((name, amount) -> total.merge(name, amount, BigDecimal::add)));
+    init.forEach(
+        container ->
+            amounts(container)
+                .forEach((name, amount) -> total.merge(name, amount, BigDecimal::max)));
+    total.replaceAll((_, amount) -> amount.stripTrailingZeros());
+    return total;
+  }
+
+  /** A limit without a request is also the request. */
+  private static Map<String, BigDecimal> amounts(JsonObject container) {
+    JsonObject resources = container.map("resources");
+    Map<String, BigDecimal> amounts = new TreeMap<>();
+    resources
+        .map("limits")
+        .overlaidBy(resources.map("requests"))
+        .texts()
+        .forEach(
+            (name, text) -> Quantity.parse(text).ifPresent(amount -> amounts.put(name, amount)));
+    return amounts;
+  }
+}

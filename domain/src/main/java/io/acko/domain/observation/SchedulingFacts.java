@@ -1,0 +1,20 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The answer to a {@link SchedulingQuery}.
+ *
+ * @param nodes all Node objects
+ * @param matching the names of the nodes that each selector matches
+ * @param pods the Pod objects that have not ended, for each inspected node. An operator that is
+ *     limited to some namespaces sees only those of the cluster's namespace
+ */
+public record SchedulingFacts(
+    List<JsonObject> nodes,
+    Map<JsonObject, Set<String>> matching,
+    Map<String, List<JsonObject>> pods,
+    Set<String> missingPriorityClasses) {}

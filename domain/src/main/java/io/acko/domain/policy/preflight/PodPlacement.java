@@ -1,0 +1,335 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.SchedulingConstraints;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.state.storage.Pvc;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the replacement of one pod has a Kubernetes node once the pod has left.
+ *
+ * <p>The pod's own node is judged only by the constraints that change, because the scheduler has
+ * accepted the others. Any other node must meet them all.
+ */
+record PodPlacement(
+    ObservedCluster observed,
+    SchedulingFacts facts,
+    List<Preflight> preflights,
+    SchedulingCheck.Change change,
+    String pod) {
+  private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);
+
+  /**
+   * A condition on a Node object.
+   *
+   * @param text completes "no Kubernetes node"
+   */
+  private record Constraint(String text, boolean isChanged, Predicate<JsonObject> allows) {}
+
+  /** Returns the constraints that leave no node; empty if the pod can be scheduled. */
+  Optional<String> obstacle() {
+    Optional<String> missingClass =
+        after().priorityClass().filter(facts.missingPriorityClasses()::contains);
+    if (missingClass.isPresent()) {
+      return Optional.of("PriorityClass " + missingClass.get() + " does not exist");
+    }
+    List<Constraint> constraints = constraints();
+    boolean canStay =
+        nodeOf(pod)
+            .filter(
+                node ->
+                    constraints.stream()
+                        .filter(Constraint::isChanged)
+                        .allMatch(one -> one.allows().test(node)))
+            .isPresent();
+    if (canStay) {
+      // Only the scheduler knows the pods that an affinity refers to.
+      boolean hasNewAffinity = !before().podAffinity().containsAll(after().podAffinity());
+      return hasNewAffinity ? schedulerRejection() : Optional.empty();
+    }
+    List<JsonObject> nodes = facts.nodes();
+    List<String> narrowing = new ArrayList<>();
+    for (Constraint constraint : constraints) {
+      List<JsonObject> allowed = nodes.stream().filter(constraint.allows()).toList();
+      if (nodes.size() > allowed.size() || allowed.isEmpty()) {
+        narrowing.add(constraint.text());
+      }
+      if (allowed.isEmpty()) {
+        boolean sufficesAlone = facts.nodes().stream().noneMatch(constraint.allows());
+        return Optional.of(
+            "no Kubernetes node "
+                + (sufficesAlone ? constraint.text() : String.join(" and ", narrowing)));
+      }
+      nodes = allowed;
+    }
+    return schedulerRejection();
+  }
+
+  private Optional<String> schedulerRejection() {
+    return preflights.stream()
+        .filter(preflight -> preflight.rack().id() == change.set().id())
+        .flatMap(preflight -> preflight.schedulerRejection().stream())
+        .findFirst()
+        .map(text -> "the scheduler finds no Kubernetes node for the preflight pod (" + text + ")");
+  }
+
+  private List<Constraint> constraints() {
+    List<Constraint> all = new ArrayList<>();
+    all.add(
+        new Constraint(
+            "matches the node selector " + after().nodeSelector().texts(),
+            !after().nodeSelector().equals(before().nodeSelector()),
+            node -> matches(after().nodeSelectorAsAffinity(), node)));
+    all.add(
+        new Constraint(
+            "matches the node affinity " + describe(after().nodeAffinity()),
+            !after().nodeAffinity().equals(before().nodeAffinity()),
+            node -> matches(after().nodeAffinity(), node)));
+    after()
+        .requests()
+        .forEach(
+            (resource, amount) ->
+                all.add(
+                    new Constraint(
+                        "has room for " + describe(resource, amount),
+                        amount.compareTo(before().request(resource)) > 0,
+                        node -> amount.compareTo(room(node, resource)) <= 0)));
+    all.add(
+        new Constraint(
+            "has only taints that the tolerations allow",
+            nodeOf(pod).filter(before()::tolerates).isPresent()
+                && !after().tolerations().equals(before().tolerations()),
+            this::isTolerated));
+    for (JsonObject term : after().podAntiAffinity()) {
+      all.add(
+          new Constraint(
+              "meets the pod anti-affinity on " + topologyKey(term),
+              !before().podAntiAffinity().contains(term),
+              node -> membersBeside(node, term) == 0));
+    }
+    for (JsonObject spread : after().spread()) {
+      all.add(
+          new Constraint(
+              "meets the topology spread constraint on " + topologyKey(spread),
+              !before().spread().contains(spread),
+              spreadsEvenly(spread)));
+    }
+    all.addAll(volumes());
+    Set<String> schedulable =
+        observed.unwatched().schedulableNodes().known().orElseGet(TreeSet::new);
+    all.add(
+        new Constraint(
+            "is ready and not cordoned",
+            /* isChanged= */ false,
+            node -> schedulable.contains(name(node))));
+    return all;
+  }
+
+  /** Leaves out the PVCs that the restart deletes. */
+  private List<Constraint> volumes() {
+    List<ObjectRef> released =
+        LocalPvcs.release(observed, List.of(pod)).stream().map(WriteStep::target).toList();
+    List<Constraint> all = new ArrayList<>();
+    for (Pvc pvc : ClusterPvcs.of(observed).all()) {
+      Reading<SortedSet<String>> reach =
+          observed.unwatched().volumeNodes().get(pvc.volumeName().orElse(""));
+      if (reach != null && pvc.pod().equals(pod) && !released.contains(pvc.object().ref())) {
+        String doubt =
+            reach.unknownReason().map(why -> " as far as is known (" + why + ")").orElse("");
+        all.add(
+            new Constraint(
+                "can access PVC " + pvc.object().ref().name() + doubt,
+                /* isChanged= */ false,
+                node -> reach.map(nodes -> nodes.contains(name(node))).is(true)));
+      }
+    }
+    return all;
+  }
+
+  private boolean matches(JsonObject selector, JsonObject node) {
+    Set<String> matching = facts.matching().get(selector);
+    return matching == null || matching.contains(name(node));
+  }
+
+  /** Mutating admission may add tolerations, which the node of a preflight pod then shows. */
+  private boolean isTolerated(JsonObject node) {
+    return after().tolerates(node)
+        || preflights.stream()
+            .anyMatch(
+                one ->
+                    one.rack().id() == change.set().id()
+                        && one.node().equals(Optional.of(name(node))));
+  }
+
+  /** Returns how much of a resource a node has once the pod and the preflight pods have left. */
+  private BigDecimal room(JsonObject node, String resource) {
+    BigDecimal room =
+        node.text("status", "allocatable", resource)
+            .flatMap(Quantity::parse)
+            .orElse(BigDecimal.ZERO);
+    int priority = priority();
+    for (JsonObject other : facts.pods().getOrDefault(name(node), List.of())) {
+      boolean leaves =
+          isInNamespace(other)
+              && (name(other).equals(pod) || observed.preflight().pod(name(other)).isPresent());
+      if (leaves || priorityOf(other) < priority) {
+        continue;
+      }
+      BigDecimal request = SchedulingConstraints.read(other.map("spec")).request(resource);
+      boolean growsToo = isInNamespace(other) && change.pods().contains(name(other));
+      room = room.subtract(growsToo ? request.max(after().request(resource)) : request);
+    }
+    return room;
+  }
+
+  /** Returns the priority of the pod. The scheduler preempts pods with a lower one. */
+  private int priority() {
+    return facts.pods().values().stream()
+        .flatMap(List::stream)
+        .filter(one -> isInNamespace(one) && name(one).equals(pod))
+        .mapToInt(PodPlacement::priorityOf)
+        .findFirst()
+        .orElse(0);
+  }
+
+  private static int priorityOf(JsonObject pod) {
+    return pod.map("spec").integer("priority").orElse(0);
+  }
+
+  private boolean isInNamespace(JsonObject other) {
+    return other.map("metadata").has("namespace", observed.resource().key().namespace());
+  }
+
+  private Predicate<JsonObject> spreadsEvenly(JsonObject spread) {
+    Map<String, Long> members = new TreeMap<>();
+    for (JsonObject node : facts.nodes()) {
+      if (spread.has("nodeAffinityPolicy", "Ignore")
+          || (matches(after().nodeSelectorAsAffinity(), node)
+              && matches(after().nodeAffinity(), node))) {
+        domain(node, spread)
+            .ifPresent(domain -> members.computeIfAbsent(domain, _ -> membersBeside(node, spread)));
+      }
+    }
+    // These fields make the scheduler count other pods or nodes, so only the label is required.
+    if (spread.has("matchLabelKeys") || spread.has("nodeTaintsPolicy", "Honor")) {
+      return node -> domain(node, spread).isPresent();
+    }
+    long fewest =
+        members.size() < spread.integer("minDomains").orElse(1)
+            ? 0
+            : members.values().stream().min(Long::compare).orElse(0L);
+    int maxSkew = spread.integer("maxSkew").orElse(1);
+    return node ->
+        domain(node, spread)
+            .map(members::get)
+            .filter(count -> count - fewest < maxSkew)
+            .isPresent();
+  }
+
+  /** Counts the other database pods that a term selects in the topology domain of a node. */
+  private long membersBeside(JsonObject node, JsonObject term) {
+    Optional<String> domain = domain(node, term);
+    if (domain.isEmpty()) {
+      return 0;
+    }
+    return observed.pods().stream()
+        .filter(other -> !other.name().equals(pod) && selects(term, other))
+        .filter(other -> nodeOf(other.name()).flatMap(its -> domain(its, term)).equals(domain))
+        .count();
+  }
+
+  /** Understands {@code matchLabels} and the operator {@code In}. Other terms select no pod. */
+  private boolean selects(JsonObject term, ObservedPod other) {
+    Map<String, String> labels = new TreeMap<>(observed.spec().pod().metadata().labels());
+    labels.putAll(observed.names().rackLabels(other.rack()));
+    JsonObject selector = term.map("labelSelector");
+    return term.has("labelSelector")
+        && !term.has("matchLabelKeys")
+        && !term.has("mismatchLabelKeys")
+        && labels.entrySet().containsAll(selector.map("matchLabels").texts().entrySet())
+        && selector
+            .objects("matchExpressions")
+            .allMatch(
+                one ->
+                    one.has("operator", "In")
+                        && one.text("key")
+                            .map(labels::get)
+                            .filter(one.list("values").texts()::contains)
+                            .isPresent());
+  }
+
+  private Optional<JsonObject> nodeOf(String member) {
+    Optional<String> name = observed.pod(member).flatMap(ObservedPod::nodeName);
+    return facts.nodes().stream().filter(node -> name.equals(Optional.of(name(node)))).findFirst();
+  }
+
+  private static Optional<String> domain(JsonObject node, JsonObject term) {
+    return node.text("metadata", "labels", topologyKey(term));
+  }
+
+  private static String topologyKey(JsonObject term) {
+    return term.text("topologyKey").orElse("");
+  }
+
+  private static String name(JsonObject object) {
+    return object.text("metadata", "name").orElse("");
+  }
+
+  private static String describe(JsonObject affinity) {
+    return affinity
+        .objects("nodeSelectorTerms")
+        .map(
+            term ->
+                Stream.concat(term.objects("matchExpressions"), term.objects("matchFields"))
+                    .map(
+                        one ->
+                            "%s %s %s"
+                                .formatted(
+                                    one.text("key").orElse(""),
+                                    one.text("operator").orElse(""),
+                                    one.list("values").texts()))
+                    .collect(Collectors.joining(", ", "{", "}")))
+        .collect(Collectors.joining(" or "));
+  }
+
+  private static String describe(String resource, BigDecimal amount) {
+    if (resource.equals("pods")) {
+      return "another pod";
+    }
+    boolean inMebibytes = amount.remainder(MEBIBYTE).signum() == 0;
+    return "the request of %s %s"
+        .formatted(
+            inMebibytes
+                ? amount.divideToIntegralValue(MEBIBYTE).toBigInteger() + "Mi"
+                : amount.toPlainString(),
+            resource);
+  }
+
+  private SchedulingConstraints before() {
+    return change.before();
+  }
+
+  private SchedulingConstraints after() {
+    return change.after();
+  }
+}

@@ -1,0 +1,149 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.admission.ValidatedSpec;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.manifest.DefaultSecurityContext;
+import io.acko.domain.manifest.SchedulingConstraints;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingQuery;
+import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.UnusedStorage;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds a pod whose replacement could not be scheduled because of a change (ADR 0063).
+ *
+ * <p>The preflight pod alone cannot show that. It has no PVCs, and it needs room beside the pods
+ * that it would replace.
+ */
+public final class SchedulingCheck {
+  private final ObservedCluster observed;
+  private final List<Change> changes;
+
+  /** The constraints of a rack with which its pods were scheduled, and those of the spec. */
+  record Change(RackStatefulSet set, SchedulingConstraints before, SchedulingConstraints after) {
+    /** A scale-down removes the other pods without restarting them. */
+    List<String> pods() {
+      return set.pods().stream().limit(set.target()).toList();
+    }
+  }
+
+  private SchedulingCheck(ObservedCluster observed, List<Change> changes) {
+    this.observed = observed;
+    this.changes = changes;
+  }
+
+  /** Adds what the check needs. Nothing is read unless the constraints are about to change. */
+  public static UnwatchedResourceQuery addTo(
+      UnwatchedResourceQuery query, ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    if (resource.deleting()
+        || resource.spec().paused()
+        || resource.status().appliedSpec().equals(Optional.of(resource.spec().document()))
+        || Preflight.untestedRacks(observed).isEmpty()
+        || !ValidatedSpec.of(resource, UnusedStorage.racks(observed)).errors(true).isEmpty()) {
+      return query;
+    }
+    List<Change> changes = changes(observed);
+    if (changes.isEmpty()) {
+      return query;
+    }
+    TreeSet<String> volumes = new TreeSet<>(query.volumes());
+    ClusterPvcs.of(observed).all().forEach(pvc -> pvc.volumeName().ifPresent(volumes::add));
+    List<SchedulingConstraints> desired = changes.stream().map(Change::after).toList();
+    SchedulingQuery scheduling =
+        new SchedulingQuery(
+            desired.stream()
+                .flatMap(one -> Stream.of(one.nodeSelectorAsAffinity(), one.nodeAffinity()))
+                .filter(selector -> !selector.isEmpty())
+                .distinct()
+                .toList(),
+            observed.pods().stream().flatMap(pod -> pod.nodeName().stream()).distinct().toList(),
+            desired.stream().flatMap(one -> one.priorityClass().stream()).distinct().toList());
+    return new UnwatchedResourceQuery(
+        query.objects(),
+        /* listNodes= */ true,
+        volumes,
+        query.eventsOf(),
+        query.nodeAddresses(),
+        query.healthOf(),
+        Optional.of(scheduling));
+  }
+
+  /** Returns the check of an observation that includes the answer to {@link #addTo}. */
+  static SchedulingCheck of(ObservedCluster observed) {
+    return new SchedulingCheck(
+        observed, observed.unwatched().scheduling().isPresent() ? changes(observed) : List.of());
+  }
+
+  private static List<Change> changes(ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    if (resource.template() instanceof TemplateResolution.Unavailable
+        || observed.storedState().hibernation().isPresent()) {
+      return List.of();
+    }
+    List<Change> changes = new ArrayList<>();
+    for (Rack rack : Preflight.untestedRacks(observed)) {
+      RackStatefulSet set = RackTopology.of(observed).forRack(rack.id()).orElseThrow();
+      DefaultSecurityContext security = DefaultSecurityContext.of(observed, rack);
+      // Mutating admission may have changed the stored template.
+      SchedulingConstraints before =
+          SchedulingConstraints.applied(resource, rack.id(), security)
+              .orElseGet(
+                  () ->
+                      SchedulingConstraints.read(
+                          set.object().body().map("spec").map("template").map("spec")));
+      SchedulingConstraints after =
+          SchedulingConstraints.of(resource.names(), resource.spec(), rack, security);
+      if (!after.equals(before)) {
+        changes.add(new Change(set, before, after));
+      }
+    }
+    return changes;
+  }
+
+  /** Returns the first pod that could not be scheduled again, and the constraint. */
+  Optional<String> obstacle(List<Preflight> preflights) {
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> cause =
+        switch (observed.unwatched().scheduling().orElseThrow()) {
+          case Reading.Unknown<SchedulingFacts>(String why) ->
+              Optional.of("it is unknown where the pods could run: " + why);
+          case Reading.Known<SchedulingFacts>(SchedulingFacts facts) -> obstacle(facts, preflights);
+        };
+    return cause.map("The change is not applied: "::concat);
+  }
+
+  private Optional<String> obstacle(SchedulingFacts facts, List<Preflight> preflights) {
+    List<String> obstacles = new ArrayList<>();
+    for (Change change : changes) {
+      for (String pod : change.pods()) {
+        Optional<String> obstacle =
+            new PodPlacement(observed, facts, preflights, change, pod).obstacle();
+        boolean isBroken =
+            observed.pod(pod).filter(one -> one.isFailing() && !one.isServerReady()).isPresent();
+        if (isBroken && obstacle.isEmpty()) {
+          return Optional.empty(); // The change may repair this pod.
+        }
+        if (!isBroken) {
+          obstacle.ifPresent(
+              text -> obstacles.add(text + ", so " + pod + " could not start again"));
+        }
+      }
+    }
+    return obstacles.stream().findFirst();
+  }
+}

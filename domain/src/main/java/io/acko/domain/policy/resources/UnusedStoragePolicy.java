@@ -1,0 +1,71 @@
+package io.acko.domain.policy.resources;
+
+import io.acko.domain.observation.Leftovers;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.UnusedStorage;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies a correction of {@link UnusedStorage}: it deletes the StatefulSet, which would create the
+ * PVCs again, and then the PVCs. {@link StatefulSetPolicy} creates the rack anew.
+ *
+ * <p>Binding changes the resourceVersion of a PVC, so the precondition of its deletion fails, and
+ * the new pod uses it.
+ */
+public final class UnusedStoragePolicy implements ReconcilePolicy {
+  private static final String WHY = "it was never used and differs from spec.storage";
+
+  @Override
+  public PolicyResult evaluate(ReconcileContext context) {
+    List<ObservedObject> outdated =
+        context.spec().racks().stream().flatMap(rack -> outdated(context, rack).stream()).toList();
+    if (outdated.isEmpty()) {
+      return new PolicyResult.InSync();
+    }
+    List<WriteStep> steps =
+        outdated.stream()
+            .filter(object -> !object.terminating())
+            .<WriteStep>map(object -> WriteStep.Delete.of(object, WHY))
+            .toList();
+    if (steps.isEmpty()) {
+      ObservedObject first = outdated.getFirst();
+      return PolicyResult.waitFor(
+          Reason.REPLACING_STORAGE,
+          "Waiting for the deletion of " + first.ref() + Leftovers.finalizers(first.body()));
+    }
+    // With a state, no later policy writes to these objects in the same reconcile.
+    return new PolicyResult.Apply(
+        steps, Optional.of(context.withRecordedCancelled()), Optional.empty());
+  }
+
+  private static List<ObservedObject> outdated(ReconcileContext context, Rack rack) {
+    UnusedStorage storage = new UnusedStorage(context.observed(), rack);
+    RackStatefulSet set = context.topology().forRack(rack.id()).orElse(null);
+    if (set == null) {
+      return storage.outdatedPvcs();
+    }
+    if (!storage.coversRack()) {
+      return List.of();
+    }
+    // A later PVC is made from the templates, and differs only by the defaults of Kubernetes.
+    boolean hasOlderPvc =
+        storage.outdatedPvcs().stream().anyMatch(pvc -> isOlder(pvc, set.object()));
+    boolean hasOtherTemplates =
+        storage.differsFrom(set) && !StatefulSetPolicy.hasMutatedClaims(context, rack, set);
+    return hasOlderPvc || hasOtherTemplates ? List.of(set.object()) : List.of();
+  }
+
+  private static boolean isOlder(ObservedObject pvc, ObservedObject set) {
+    return pvc.creationTime()
+        .flatMap(created -> set.creationTime().filter(created::isBefore))
+        .isPresent();
+  }
+}

@@ -1,0 +1,84 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds the PVCs that were deleted and that only their pod still keeps. */
+final class DeletedPvcProblems {
+
+  private DeletedPvcProblems() {}
+
+  static List<Problem> of(StatusInput input) {
+    ObservedCluster observed = input.inEffect();
+    ClusterPvcs pvcs = ClusterPvcs.of(observed);
+    List<Pvc> deleted =
+        observed.pods().stream()
+            .filter(
+                pod ->
+                    pod.nodeName().isPresent()
+                        && !pod.terminating()
+                        && !isBeingReplaced(input, pod))
+            .flatMap(pod -> pvcs.beingDeleted(pod.name()).stream())
+            .toList();
+    if (deleted.isEmpty()) {
+      return List.of();
+    }
+    int replicas =
+        ReplicationFactors.of(observed.spec()).byNamespace().values().stream()
+            .reduce(observed.pods().size(), Math::min);
+    boolean coversAllCopies = deleted.stream().map(Pvc::pod).distinct().count() >= replicas;
+    return deleted.stream()
+        .map(
+            pvc ->
+                new Problem(
+                    Reason.PVC_DELETED,
+                    coversAllCopies ? Problem.Severity.CRITICAL : Problem.Severity.WARNING,
+                    pvc.object().ref().name(),
+                    "PVC %s is being deleted, and its data is lost when pod %s is deleted"
+                        .formatted(pvc.object().ref().name(), pvc.pod()),
+                    replicas > 1 ? replace(observed, deleted) : retain(observed, pvc)))
+        .toList();
+  }
+
+  /** The operator deletes a local PVC together with its pod. */
+  private static boolean isBeingReplaced(StatusInput input, ObservedPod pod) {
+    return input.operatorState().journal().active().stream()
+        .anyMatch(entry -> pod.uid().equals(entry.pods().get(pod.name())));
+  }
+
+  private static String replace(ObservedCluster observed, List<Pvc> deleted) {
+    ClusterKey key = observed.resource().key();
+    String pods =
+        deleted.stream().map(pvc -> " --pod " + pvc.pod()).distinct().collect(Collectors.joining());
+    return "delete no pod; to fill new PVCs from the other replicas, one at a time, run: acko restart %s -n %s%s"
+        .formatted(key.name(), key.namespace(), pods);
+  }
+
+  private static String retain(ObservedCluster observed, Pvc pvc) {
+    boolean erasesNewPvcs =
+        RackTopology.of(observed)
+            .forRack(pvc.rack())
+            .flatMap(set -> VolumeInitMarker.on(set.object()))
+            .flatMap(mark -> mark.firstState(pvc.volume()))
+            .isPresent();
+    if (erasesNewPvcs || pvc.volumeName().isEmpty()) {
+      return "take a backup, delete the pod, and restore the backup";
+    }
+    // Without the UID of the old PVC, the volume is reserved for the next one of the same name.
+    String patch =
+        "kubectl patch pv %s -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\",\"claimRef\":{\"uid\":null}}}'"
+            .formatted(pvc.volumeName().orElseThrow());
+    return "take a backup; then, to give the volume to the next PVC, run %s and kubectl delete pod %s -n %s"
+        .formatted(patch, pvc.pod(), observed.resource().key().namespace());
+  }
+}

@@ -1,0 +1,132 @@
+package io.acko.domain.state.storage;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.Quantity;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
+import io.acko.domain.state.topology.RackStatefulSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The storage of a rack, as far as no server has used it. The PVC templates of a StatefulSet are
+ * immutable, so a correction replaces the StatefulSet and the PVCs that were never bound.
+ */
+public record UnusedStorage(ObservedCluster observed, Rack rack) {
+
+  /** Returns the IDs of the racks whose storage may be changed in any way. */
+  public static Set<Integer> racks(ObservedCluster observed) {
+    return observed.spec().racks().stream()
+        .filter(rack -> new UnusedStorage(observed, rack).coversRack())
+        .map(Rack::id)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Returns whether no pod of the rack can have started. One of its PVCs may be bound while another
+   * is not, if the spec can keep it.
+   */
+  public boolean coversRack() {
+    if (observed.resource().isHibernatedOrResuming()
+        || observed.pods().stream()
+            .anyMatch(pod -> pod.rack() == rack.id() && pod.nodeName().isPresent())
+        || observed.resource().appliedSpec().flatMap(spec -> spec.rack(rack.id())).isPresent()) {
+      return false;
+    }
+    return podNames()
+        .allMatch(pod -> pvcsOf(pod).allMatch(Pvc::isUnbound) || isPartlyBoundAsSpecified(pod));
+  }
+
+  private boolean isPartlyBoundAsSpecified(String pod) {
+    return pvcsOf(pod).anyMatch(Pvc::isUnbound)
+        && pvcsOf(pod)
+            .filter(pvc -> !Pvc.isUnbound(pvc))
+            .allMatch(
+                pvc ->
+                    template(volume(pvc, pod))
+                        .filter(desired -> canKeep(desired, pvc.body().map("spec")))
+                        .isPresent());
+  }
+
+  /** Returns whether the PVC templates of a StatefulSet differ from the spec. */
+  public boolean differsFrom(RackStatefulSet set) {
+    List<JsonObject> templates =
+        set.object().body().objects("spec", "volumeClaimTemplates").toList();
+    return templates.size() != observed.spec().storageOf(rack).pvcVolumes().size()
+        || templates.stream()
+            .anyMatch(one -> differs(one.text("metadata", "name").orElse(""), one));
+  }
+
+  /**
+   * Returns the PVCs that were never bound and differ from the spec, also those of a former cluster
+   * with this name. One that a user has prepared is left alone.
+   */
+  public List<ObservedObject> outdatedPvcs() {
+    return podNames()
+        .flatMap(
+            pod ->
+                pvcsOf(pod)
+                    .filter(Pvc::isUnbound)
+                    .filter(pvc -> differs(volume(pvc, pod), pvc.body())))
+        .filter(pvc -> ClusterPvcs.clusterUid(pvc).isPresent())
+        .filter(
+            pvc ->
+                pvc.body().at("spec", "dataSource").isEmpty()
+                    && pvc.body().at("spec", "dataSourceRef").isEmpty())
+        .toList();
+  }
+
+  private boolean differs(String volume, JsonObject claim) {
+    JsonObject spec = claim.map("spec");
+    return template(volume)
+        .filter(desired -> canKeep(desired, spec))
+        .filter(desired -> desired.storageClass().equals(spec.nonEmptyText("storageClassName")))
+        .filter(
+            desired ->
+                Quantity.same(
+                    desired.size(), spec.text("resources", "requests", "storage").orElse("")))
+        .isEmpty();
+  }
+
+  /** A bound PVC can grow, and Kubernetes has given it the default class if the spec has none. */
+  private static boolean canKeep(VolumeSource.PvcTemplate desired, JsonObject spec) {
+    return desired.storageClass().stream().allMatch(name -> spec.has("storageClassName", name))
+        && desired.mode().equals(spec.text("volumeMode").orElse("Filesystem"))
+        && desired.accessModes().equals(spec.list("accessModes"))
+        && desired.selector().equals(spec.get("selector"));
+  }
+
+  private Optional<VolumeSource.PvcTemplate> template(String volume) {
+    return observed
+        .spec()
+        .storageOf(rack)
+        .pvcVolume(volume)
+        .map(Volume::source)
+        .map(VolumeSource.PvcTemplate.class::cast);
+  }
+
+  private Stream<String> podNames() {
+    return IntStream.range(0, ClusterSpec.MAX_SIZE)
+        .mapToObj(ordinal -> observed.names().pod(rack.id(), ordinal));
+  }
+
+  private Stream<ObservedObject> pvcsOf(String pod) {
+    return observed
+        .objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .filter(pvc -> pvc.ref().name().endsWith("-" + pod));
+  }
+
+  private static String volume(ObservedObject pvc, String pod) {
+    String name = pvc.ref().name();
+    return name.substring(0, name.length() - pod.length() - 1);
+  }
+}
