@@ -27,7 +27,7 @@ import io.acko.domain.policy.resources.PodMetadataPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
-import io.acko.domain.policy.resources.UnusedStoragePolicy;
+import io.acko.domain.policy.resources.UnusedStorageSteps;
 import io.acko.domain.policy.resources.VolumeCapacityPolicy;
 import io.acko.domain.policy.rollout.LostPodPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
@@ -147,7 +147,7 @@ final class ReconcilePipeline {
     plan.add(new LostPodPolicy(), FINALIZER, PDB, FENCE);
     SPEC_GUARDS.forEach(plan::add);
     PREFLIGHT.forEach(plan::add);
-    plan.add(new UnusedStoragePolicy(), FINALIZER);
+    plan.add(UnusedStorageSteps::replace, FINALIZER);
     // A pod that cannot join would block a new replication factor and every disruption.
     plan.add(new SurplusPodPolicy(), FINALIZER, PDB, FENCE);
     expandVolumes(plan);

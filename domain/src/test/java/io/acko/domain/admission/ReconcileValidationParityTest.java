@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Statuses;
+import io.acko.domain.TestPod;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
@@ -13,6 +14,8 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.policy.PolicyResult;
@@ -155,7 +158,20 @@ class ReconcileValidationParityTest {
                     .acceptedSpec(Optional.of(stored(example).map("spec")))
                     .build());
 
-    ReconcileContext context = new ReconcileContext(Clusters.bare(updated), Clusters.NOON);
+    ObservedPod.Network scheduled =
+        new ObservedPod.Network(
+            Optional.of("node"),
+            Optional.empty(),
+            Optional.empty(),
+            3000,
+            Optional.empty(),
+            false,
+            Optional.empty());
+    List<ObservedPod> pods = List.of(TestPod.named("demo-0-0").network(scheduled).build());
+
+    ReconcileContext context =
+        new ReconcileContext(
+            ObservedCluster.of(updated, new TreeMap<>(), pods, Map.of()), Clusters.NOON);
     assertThat(
             Stream.concat(
                 context.validation().errors(/* running= */ true).stream(),

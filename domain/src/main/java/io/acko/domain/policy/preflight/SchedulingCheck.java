@@ -50,7 +50,7 @@ public final class SchedulingCheck {
     ClusterResource resource = observed.resource();
     if (resource.deleting()
         || resource.spec().paused()
-        || resource.status().appliedSpec().equals(Optional.of(resource.spec().document()))
+        || resource.appliedSpec().equals(Optional.of(resource.spec()))
         || Preflight.untestedRacks(observed).isEmpty()
         || !ValidatedSpec.of(resource, UnusedStorage.racks(observed)).errors(true).isEmpty()) {
       return query;

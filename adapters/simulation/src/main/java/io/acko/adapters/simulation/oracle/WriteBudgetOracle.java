@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -75,6 +76,9 @@ public final class WriteBudgetOracle implements Oracle {
 
   private void deleted(StoredObject object) {
     ObjectKey key = object.key();
+    if (hasAbsentStorageClass(object)) {
+      return; // It can never hold data, and only its replacement corrects that.
+    }
     if (key.kind().equals(Kinds.PVC)) {
       pods()
           .filter(pod -> key.name().endsWith("-" + pod))
@@ -85,6 +89,16 @@ public final class WriteBudgetOracle implements Oracle {
     } else if (seen.values().stream().anyMatch(cluster -> wants(cluster, key))) {
       violations.report(this, key + " was deleted although its rack is in the spec");
     }
+  }
+
+  private static boolean hasAbsentStorageClass(StoredObject object) {
+    return !object.body().map("status").has("phase", "Bound")
+        && Stream.concat(Stream.of(object.written()), object.spec().objects("volumeClaimTemplates"))
+            .anyMatch(
+                claim ->
+                    claim
+                        .map("spec")
+                        .has("storageClassName", SimulatedKubernetes.ABSENT_STORAGE_CLASS));
   }
 
   /** Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating. */

@@ -5,7 +5,6 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.UnusedStorage;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -15,16 +14,18 @@ import java.util.Optional;
 
 /**
  * Applies a correction of {@link UnusedStorage}: it deletes the StatefulSet, which would create the
- * PVCs again, and then the PVCs. {@link StatefulSetPolicy} creates the rack anew.
+ * PVCs again, and then the PVCs. {@link StatefulSetPolicy} creates the rack again.
  *
  * <p>Binding changes the resourceVersion of a PVC, so the precondition of its deletion fails, and
  * the new pod uses it.
  */
-public final class UnusedStoragePolicy implements ReconcilePolicy {
+public final class UnusedStorageSteps {
   private static final String WHY = "it was never used and differs from spec.storage";
 
-  @Override
-  public PolicyResult evaluate(ReconcileContext context) {
+  private UnusedStorageSteps() {}
+
+  /** Returns the next deletions, or the wait for them. */
+  public static PolicyResult replace(ReconcileContext context) {
     List<ObservedObject> outdated =
         context.spec().racks().stream().flatMap(rack -> outdated(context, rack).stream()).toList();
     if (outdated.isEmpty()) {
