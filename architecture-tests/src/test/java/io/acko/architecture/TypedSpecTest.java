@@ -32,6 +32,7 @@ class TypedSpecTest {
           Map.entry("PlanCluster", "compares a proposed spec with the stored one"),
           Map.entry("DataLossOverride", "hashes the spec to identify a change"),
           Map.entry("HibernationRules", "computes the same hash at admission"),
+          Map.entry("HibernatedSpec", "combines status.appliedSpec with the edits for a resume"),
           Map.entry("FullNodes", "compares fields with status.appliedSpec"));
 
   static ArchRule specJsonIsReadOnlyByListedClasses(Layout layout) {

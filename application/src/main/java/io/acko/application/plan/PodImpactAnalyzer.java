@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Determines the effect of a change on each pod by comparing the current and desired manifests.
@@ -35,15 +36,28 @@ public record PodImpactAnalyzer(
     List<ConfigChangeImpact> configuration,
     Optional<OperationState> operation) {
 
-  /** Returns the impact on every desired pod, followed by the pods that are removed. */
+  /**
+   * Returns the impact on every desired pod, followed by the pods that are removed. A pod that
+   * changes before it stops for hibernation is listed twice.
+   */
   public List<PodImpact> all() {
-    return desired.lifecycle().isHibernated()
-        ? observed.pods().stream().map(PodImpactAnalyzer::hibernated).toList()
-        : whenRunning();
+    if (!desired.lifecycle().isHibernated()) {
+      return whenRunning();
+    }
+    if (observed.pods().isEmpty()) {
+      return List.of();
+    }
+    List<PodImpact> rollout = whenRunning();
+    return Stream.concat(
+            rollout.stream().filter(pod -> pod.action() != PodImpact.Action.UNCHANGED),
+            rollout.stream()
+                .filter(pod -> pod.action() != PodImpact.Action.REMOVE)
+                .map(PodImpactAnalyzer::hibernated))
+        .toList();
   }
 
-  private static PodImpact hibernated(ObservedPod pod) {
-    return new PodImpact(pod.name(), PodImpact.Action.HIBERNATE, List.of("the cluster hibernates"));
+  private static PodImpact hibernated(PodImpact pod) {
+    return new PodImpact(pod.pod(), PodImpact.Action.HIBERNATE, List.of("the cluster hibernates"));
   }
 
   private List<PodImpact> whenRunning() {

@@ -6,6 +6,7 @@ import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.LaterDisruption;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
@@ -37,7 +38,9 @@ public final class RolloutForecaster {
       List<ConfigChangeImpact> configuration) {
     ReconcileDecision next = decisions.getFirst();
     this.decisions = decisions;
-    this.context = SafetyContext.of(next.observed(), next.stateAlways(), next.at());
+    ObservedCluster requested =
+        next.observed().withResource(next.observed().resource().asRequested());
+    this.context = SafetyContext.of(requested, next.stateAlways(), next.at());
     this.pods = pods;
     this.configuration = configuration;
   }
@@ -55,7 +58,9 @@ public final class RolloutForecaster {
             ? new Reading.Unknown<>("the simulated cluster has none of your records")
             : measure();
     RolloutWalk walk = new RolloutWalk(context, pods, usage.known());
-    walk.run(configuration);
+    if (!resumesFirst()) {
+      walk.run(configuration);
+    }
     List<Problem> waits = new ArrayList<>();
     decisions.stream()
         .flatMap(RolloutForecaster::waits)
@@ -77,6 +82,10 @@ public final class RolloutForecaster {
 
   /** The operator may reach a node that this process does not, and then sees other figures. */
   private Reading<ClusterCapacity> measure() {
+    if (resumesFirst()) {
+      return new Reading.Unknown<>(
+          "the cluster has not resumed; the operator checks edits afterwards");
+    }
     List<String> silent =
         context.members().stream()
             .filter(pod -> context.isServing(pod) && context.node(pod).known().isEmpty())
@@ -84,6 +93,10 @@ public final class RolloutForecaster {
     return silent.isEmpty()
         ? ClusterCapacity.of(context.observed(), context.members(), context.now())
         : new Reading.Unknown<>(String.join(", ", silent) + " did not respond to this machine");
+  }
+
+  private boolean resumesFirst() {
+    return context.observed().resource().hasStoppedForHibernation();
   }
 
   private boolean dependsOnUsage() {

@@ -54,17 +54,20 @@ final class RolloutWalk {
       removals().forEach(this::remove);
       changeRunningNodes(configuration);
       restarts().forEach(this::restart);
-      return;
+    } else {
+      changeRunningNodes(configuration);
+      restarts().stream().filter(this::isOutdated).forEach(this::restart);
+      removals().forEach(this::remove);
+      // A restart on demand comes after every change of the spec.
+      restarts().stream().filter(pod -> !isOutdated(pod)).forEach(this::restart);
     }
-    changeRunningNodes(configuration);
-    restarts().stream().filter(this::isOutdated).forEach(this::restart);
-    List<String> hibernated = pods(PodImpact.Action.HIBERNATE);
+    List<String> hibernated =
+        pods(PodImpact.Action.HIBERNATE).stream()
+            .filter(context.topology().pods()::contains)
+            .toList();
     if (!hibernated.isEmpty()) {
       disrupt("Hibernation", DisruptionRequest.hibernate(hibernated));
     }
-    removals().forEach(this::remove);
-    // A restart on demand comes after every change of the spec.
-    restarts().stream().filter(pod -> !isOutdated(pod)).forEach(this::restart);
   }
 
   List<Assessment> steps() {

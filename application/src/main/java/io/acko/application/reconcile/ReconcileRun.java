@@ -172,7 +172,7 @@ public final class ReconcileRun {
     Instant answered = now;
     firstKeyReading = FirstKeyReading.after(firstKeyReading, cluster, answered);
     cluster = withService(cluster.withFirstKeyReading(firstKeyReading));
-    Optional<GetConfigQuery> query = planner.runtimeConfigQuery(cluster);
+    Optional<GetConfigQuery> query = planner.runtimeConfigQuery(cluster, answered);
     if (query.isPresent()) {
       IoRequest readConfig = new IoRequest.ReadConfig(query.get(), ReconcileTimeouts.NODE_REQUEST);
       cluster = cluster.withSettings(call(readConfig, IoResponse.ConfigRead.class).settings());

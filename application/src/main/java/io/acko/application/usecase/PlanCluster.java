@@ -10,6 +10,7 @@ import io.acko.application.plan.PodImpact;
 import io.acko.application.plan.PodImpactAnalyzer;
 import io.acko.application.plan.ProjectedClusterState;
 import io.acko.application.plan.RenderedManifests;
+import io.acko.application.plan.ResumeImpact;
 import io.acko.application.plan.RolloutForecast;
 import io.acko.application.plan.RolloutForecaster;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -117,17 +118,24 @@ public final class PlanCluster {
     ObservedCluster observed = withNodeInfo.withResource(stored);
     ReconcileDecision next = planner.plan(withNodeInfo, now);
     RenderedManifests after = RenderedManifests.of(planner, desired, now);
+    boolean resumesFirst = next.observed().resource().hasStoppedForHibernation();
+    ResumeImpact resume = new ResumeImpact(next.observed(), desiredSpec);
+    ClusterSpec before = resumesFirst ? next.observed().spec() : stored.spec();
     List<ConfigChangeImpact> configuration =
-        ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
+        resumesFirst
+            ? resume.configuration()
+            : ConfigChangeImpact.of(stored, desiredSpec, observed.pods());
     List<PodImpact> pods =
-        new PodImpactAnalyzer(
-                observed,
-                desiredSpec,
-                RenderedManifests.of(planner, stored, now),
-                after,
-                configuration,
-                next.stateAlways().operation())
-            .all();
+        resumesFirst
+            ? resume.pods()
+            : new PodImpactAnalyzer(
+                    observed,
+                    desiredSpec,
+                    RenderedManifests.of(planner, stored, now),
+                    after,
+                    configuration,
+                    next.stateAlways().operation())
+                .all();
     Optional<ReconcileDecision> then = then(withNodeInfo, next, now);
     Optional<Failure> rejection =
         next.mode() instanceof ReconcileMode.Invalid(Failure failure)
@@ -138,11 +146,10 @@ public final class PlanCluster {
             ? RolloutForecaster.withoutSteps(next)
             : new RolloutForecaster(
                     Stream.concat(Stream.of(next), then.stream()).toList(), pods, configuration)
-                .from(stored.spec(), simulated);
+                .from(before, simulated);
     List<ChangeRisk> risks =
         new ArrayList<>(
-            new ChangeRiskAnalyzer(stored.spec(), desiredSpec, stored.names())
-                .of(pods, configuration));
+            new ChangeRiskAnalyzer(before, desiredSpec, stored.names()).of(pods, configuration));
     DeletedRecordRisks.of(withNodeInfo, pods, next.stateAlways().operation(), simulated, now)
         .forEach(risks::add);
     risks.addAll(forecast.risks());
@@ -190,7 +197,7 @@ public final class PlanCluster {
 
   private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {
     return planner
-        .runtimeConfigQuery(cluster)
+        .runtimeConfigQuery(cluster, time.now())
         .map(
             query ->
                 cluster.withSettings(

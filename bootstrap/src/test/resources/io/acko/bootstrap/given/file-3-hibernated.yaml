@@ -23,6 +23,6 @@ spec:
     namespaces:
       - name: test
         replication-factor: 2
-        storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 4294967296}
+        storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 4G}
     logging:
       - {name: console, context: any info}

@@ -5,9 +5,7 @@ import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +41,7 @@ public record ValidatedSpec(
     // The last valid spec may ask for a PVC size that was never granted, and must be revertible.
     Optional<ValidationInput> running =
         status.appliedSpec().isPresent() && status.acceptedSpec().isPresent()
-            ? earlier(resource, status.appliedSpec().map(spec -> withHibernationOf(status, spec)))
+            ? earlier(resource, status.appliedSpec())
             : lastValid;
     List<ValidationFinding> findings = new ArrayList<>(RuleCatalog.findings(input));
     lastValid.ifPresent(
@@ -55,16 +53,6 @@ public record ValidatedSpec(
     return new ValidatedSpec(
         findings,
         lastValid.map(input::asUpdateOf).map(RuleCatalog::ofSingleUpdate).orElse(List.of()));
-  }
-
-  /** A hibernated spec never becomes the applied one, but a resume is an update of it. */
-  private static JsonObject withHibernationOf(ClusterStatus status, JsonObject applied) {
-    return status
-            .acceptedSpec()
-            .filter(spec -> LifecycleSettings.in(spec).isHibernated())
-            .isPresent()
-        ? applied.with("lifecycle", applied.map("lifecycle").with("hibernated", JsonValue.of(true)))
-        : applied;
   }
 
   private static Optional<ValidationInput> earlier(

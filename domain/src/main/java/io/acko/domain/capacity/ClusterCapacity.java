@@ -44,13 +44,9 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
    * hold. This is all that can be said while no server reports its usage.
    */
   public static List<String> evictingSooner(
-      ClusterSpec before, ClusterSpec after, ObjectNames names) {
-    return evictingSooner(blocks(before, names), before.size(), after, names);
-  }
-
-  /** The same for the namespace blocks with which this many servers ran. */
-  public static List<String> evictingSooner(
-      List<ConfBlock> before, int size, ClusterSpec after, ObjectNames names) {
+      ClusterSpec earlierSpec, ClusterSpec after, ObjectNames names) {
+    List<ConfBlock> before = blocks(earlierSpec, names);
+    int size = earlierSpec.size();
     List<Usage> earlier = before.stream().flatMap(block -> thresholds(block, size)).toList();
     return blocks(after, names).stream()
         .filter(block -> before.stream().anyMatch(old -> old.label().equals(block.label())))

@@ -156,12 +156,22 @@ public record ClusterResource(
     return spec.lifecycle();
   }
 
-  /**
-   * Returns whether the cluster is hibernating, hibernated or resuming. It is then neither scaled
-   * up nor restarted, because pods get the current revision when they resume.
-   */
+  /** Returns whether hibernation is requested, or the cluster has not yet resumed from it. */
   public boolean isHibernatedOrResuming() {
-    return lifecycle().isHibernated() || status.operatorState().hibernation().isPresent();
+    return lifecycle().isHibernated() || hasStoppedForHibernation();
+  }
+
+  /**
+   * Returns whether hibernation has started and the resume has not ended. The cluster is then
+   * neither scaled nor restarted, and most edits of its spec wait.
+   */
+  public boolean hasStoppedForHibernation() {
+    return status.operatorState().hibernation().isPresent();
+  }
+
+  /** Returns a copy whose spec includes the edits that wait for the resume. */
+  public ClusterResource asRequested() {
+    return hasStoppedForHibernation() ? withSpec(merged(template)) : this;
   }
 
   /** Returns the force-reconcile annotation, if there is one. */
@@ -233,10 +243,13 @@ public record ClusterResource(
 
   /** Returns a copy whose spec has the template's values as defaults. */
   public ClusterResource with(TemplateResolution use) {
-    JsonObject below = use.values().found().orElse(JsonObject.EMPTY);
-    JsonObject effective = EffectiveSpec.of(rawSpec, below, names());
+    JsonObject effective = merged(use);
     ClusterSpec merged = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
     return copy(finalizers, annotations, merged, withTemplateDefaults(status), use);
+  }
+
+  private JsonObject merged(TemplateResolution use) {
+    return EffectiveSpec.of(rawSpec, use.values().found().orElse(JsonObject.EMPTY), names());
   }
 
   /**

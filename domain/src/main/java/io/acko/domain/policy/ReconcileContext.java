@@ -93,11 +93,11 @@ public record ReconcileContext(
                         /* specUnverified= */ false));
   }
 
-  /** Returns the validation result; empty during deletion. */
+  /** Validates the spec, with any edits that wait for a resume; empty during deletion. */
   public ValidatedSpec validation() {
     return resource().deleting()
         ? new ValidatedSpec(List.of())
-        : cache.get(new Computation.Validation(resource().withoutObservedState()));
+        : cache.get(new Computation.Validation(resource().asRequested().withoutObservedState()));
   }
 
   /** Returns the replication factors that a node would start with from a ConfigMap. */

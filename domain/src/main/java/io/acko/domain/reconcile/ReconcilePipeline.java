@@ -14,7 +14,6 @@ import io.acko.domain.policy.lifecycle.BootstrapPolicy;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
-import io.acko.domain.policy.lifecycle.HibernationRecoveryPolicy;
 import io.acko.domain.policy.lifecycle.TemplateSnapshotPolicy;
 import io.acko.domain.policy.preflight.PreflightCleanupPolicy;
 import io.acko.domain.policy.preflight.PreflightPodPolicy;
@@ -123,8 +122,6 @@ final class ReconcilePipeline {
     // Without the webhook, only the finalizer enforces deletion protection.
     plan.add(DELETION_PROTECTION);
     plan.add(DELETION);
-    // ConfigMaps and StatefulSets depend on the hibernation state in the status.
-    plan.add(new HibernationRecoveryPolicy());
   }
 
   /** Lets pods start and keeps drains safe. Nothing blocks this phase (ADR 0060). */
@@ -185,7 +182,7 @@ final class ReconcilePipeline {
     // Before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);
     plan.add(new RollingRestartPolicy(), ALL_WRITES);
-    // After the repairs that it waits for. The rest can follow the resume.
+    // After the repairs that a resume waits for. It starts only when the rest has finished.
     plan.add(HIBERNATION, ALL_WRITES);
     plan.add(new ScaleDownPolicy(), ALL_WRITES);
     // A one-time operation must not delay a change of the spec.

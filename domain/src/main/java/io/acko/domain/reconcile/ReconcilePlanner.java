@@ -26,6 +26,7 @@ import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.reconcile.ReconcilePipeline.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
+import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
@@ -74,8 +75,8 @@ public final class ReconcilePlanner {
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
-  public Optional<GetConfigQuery> runtimeConfigQuery(ObservedCluster observed) {
-    return GetConfigQuery.of(observed);
+  public Optional<GetConfigQuery> runtimeConfigQuery(ObservedCluster observed, Instant now) {
+    return GetConfigQuery.of(HibernatedSpec.inEffect(observed, now));
   }
 
   /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */
@@ -90,7 +91,8 @@ public final class ReconcilePlanner {
    * @param earlier the writes that the previous reconcile left backing off
    */
   public ReconcileDecision plan(
-      ObservedCluster observed, Instant now, ComputationCache cache, WriteRetries earlier) {
+      ObservedCluster stored, Instant now, ComputationCache cache, WriteRetries earlier) {
+    ObservedCluster observed = HibernatedSpec.inEffect(stored, now);
     ClusterResource resource = observed.resource();
     ReconcileInputHash input = input(resource, operatorVersion);
     WriteRetries retries = earlier.applicableTo(resource, input);

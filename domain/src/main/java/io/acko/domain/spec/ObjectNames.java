@@ -82,8 +82,8 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
    */
   public static final String TEMPLATE_HASH = "acko.io/template-hash";
 
-  /** StatefulSet annotation: the number of replicas before hibernation. */
-  public static final String HIBERNATED_REPLICAS = "acko.io/hibernated-replicas";
+  /** StatefulSet annotation: the spec with which the cluster has stopped for hibernation. */
+  public static final String HIBERNATED_SPEC = "acko.io/hibernated-spec";
 
   /**
    * Prefix of the annotations that hold the configuration files of a preflight pod, by file name.

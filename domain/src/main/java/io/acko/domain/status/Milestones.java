@@ -33,4 +33,15 @@ public record Milestones(
           Optional.empty(),
           Optional.empty(),
           false);
+
+  /** Returns a copy that records a bootstrap that has not ended. */
+  public Milestones withUnfinishedBootstrap() {
+    return new Milestones(
+        readinessChange,
+        restartStart,
+        stallStart,
+        noLossSince,
+        Optional.of(false),
+        hasMonitoringObjects);
+  }
 }

@@ -224,7 +224,6 @@ class ReconcileValidationParityTest {
                         "storage-of-other-namespace",
                         "storage-filesize-reduced",
                         "storage-partly-removed",
-                        "hibernation-storage-changed",
                         "metadata-lost",
                         "downgrade-not-allowed",
                         "server-cluster-name-changed",

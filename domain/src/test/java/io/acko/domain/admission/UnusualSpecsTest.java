@@ -8,12 +8,7 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.ValidationFinding;
-import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.state.storage.NamespaceStorage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,24 +51,6 @@ class UnusualSpecsTest {
     JsonObject config = Doc.of("{network: {service: {address: [any, null, " + item + "]}}}");
 
     assertThat(errors(withConfig(config))).anyMatch(error -> error.contains("address[2]"));
-  }
-
-  @Test
-  void onlyALowerIndexBudgetIsARisk() {
-    assertThat(withIndexBudget("2G").riskOnChangeTo(withIndexBudget("1G"))).isPresent();
-    assertThat(withIndexBudget("1G").riskOnChangeTo(withIndexBudget("2G"))).isEmpty();
-  }
-
-  private static NamespaceStorage withIndexBudget(String size) {
-    JsonObject spec = Clusters.persistent(3).document();
-    JsonObject namespace = spec.map("aerospikeConfig").list("namespaces").maps().getFirst();
-    JsonObject config =
-        JsonObject.of(
-            "namespaces",
-            JsonArray.of(namespace.with("indexes-memory-budget", JsonValue.of(size))));
-    ClusterSpec changed =
-        ClusterSpec.read(spec.overlaidBy(JsonObject.of("aerospikeConfig", config)));
-    return NamespaceStorage.of(changed, new ObjectNames(Clusters.KEY)).findFirst().orElseThrow();
   }
 
   private static JsonObject withConfig(JsonObject config) {

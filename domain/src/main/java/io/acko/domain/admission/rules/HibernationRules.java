@@ -45,7 +45,7 @@ final class HibernationRules {
 
   private HibernationRules() {}
 
-  /** Applies only to the change into hibernation: no other change can lose records this way. */
+  /** Applies only to the change into hibernation, whose other edits roll out before pods stop. */
   private static Stream<RuleMatch> lostNamespaces(ValidationInput before, ValidationInput after) {
     if (before.cluster().lifecycle().isHibernated()
         || !after.cluster().lifecycle().isHibernated()) {
@@ -53,7 +53,7 @@ final class HibernationRules {
     }
     DataLossOverride override = override(before, after);
     Map<String, String> lost =
-        new TreeMap<>(NonPersistentNamespaces.causes(before.cluster(), before.names()));
+        new TreeMap<>(NonPersistentNamespaces.causes(after.cluster(), after.names()));
     lost.keySet().removeIf(override::covers);
     String causes =
         lost.entrySet().stream()

@@ -59,7 +59,6 @@ public final class RuleCatalog {
           "storage-of-other-namespace",
           "storage-filesize-reduced",
           "storage-partly-removed",
-          "hibernation-storage-changed",
           "metadata-lost",
           "operation-refill-single-replica",
           "operation-refill-too-few-pods",

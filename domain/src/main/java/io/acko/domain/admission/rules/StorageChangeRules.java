@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Detects changes after which a server aborts on its existing files, and changes that would empty
- * all nodes together. The preflight pod has no data, so it cannot detect them.
+ * Detects changes after which a server aborts on its existing files, and changes that lose the
+ * system metadata. The preflight pod has no data, so it cannot detect them.
  */
 final class StorageChangeRules {
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
@@ -43,13 +43,6 @@ final class StorageChangeRules {
               "keep it, or replace all of them with ones that were never used",
               each(StorageChangeRules::partlyRemoved)),
           ValidationRule.error(
-              "hibernation-storage-changed",
-              NAMESPACES,
-              "namespace '{}' {}, and all pods would start with this change at the same time",
-              "revert it, make the change while the cluster is running, and let that rolling"
-                  + " restart finish before hibernating",
-              each(StorageChangeRules::changedWhileStopped)),
-          ValidationRule.error(
               "metadata-lost",
               VOLUMES,
               "index definitions and UDFs would be lost, because their directory moves from {} to"
@@ -70,9 +63,8 @@ final class StorageChangeRules {
    * The change of one rack.
    *
    * @param before the spec with which its volumes were written
-   * @param hibernated whether the update starts, continues or ends a hibernation
    */
-  private record Change(ClusterSpec before, ValidationInput after, Rack rack, boolean hibernated) {
+  private record Change(ClusterSpec before, ValidationInput after, Rack rack) {
     List<NamespaceStorage> then() {
       return NamespaceStorage.of(before, rack, after.names());
     }
@@ -91,7 +83,7 @@ final class StorageChangeRules {
     }
 
     boolean losesMetadata() {
-      return (hibernated || before.size() == 1) && !after.cluster().skipWorkDirValidate();
+      return before.size() == 1 && !after.cluster().skipWorkDirValidate();
     }
   }
 
@@ -101,11 +93,8 @@ final class StorageChangeRules {
   }
 
   private static Stream<Change> changes(ValidationInput before, ValidationInput after) {
-    boolean hibernated =
-        Stream.of(before, after).anyMatch(one -> one.cluster().lifecycle().isHibernated());
     return written(before).filter(_ -> before.isComplete() && after.isComplete()).stream()
-        .flatMap(
-            spec -> spec.racks().stream().map(rack -> new Change(spec, after, rack, hibernated)));
+        .flatMap(spec -> spec.racks().stream().map(rack -> new Change(spec, after, rack)));
   }
 
   /**
@@ -159,25 +148,6 @@ final class StorageChangeRules {
                     .filter(now -> !old.filesReadBy(now).isEmpty())
                     .flatMap(now -> old.filesMissingFrom(now.files()))
                     .map(file -> match(old.name(), file.text())));
-  }
-
-  private static Stream<RuleMatch> changedWhileStopped(Change change) {
-    return change.hibernated()
-        ? change.now().stream()
-            .flatMap(now -> risk(change, now).map(what -> match(now.name(), what)).stream())
-        : Stream.empty();
-  }
-
-  private static Optional<String> risk(Change change, NamespaceStorage now) {
-    return change.then().stream()
-        .filter(old -> old.name().equals(now.name()))
-        .findFirst()
-        .map(old -> old.riskOnChangeTo(now))
-        .orElseGet(
-            () ->
-                now.filesMissingFrom(List.of())
-                    .findFirst()
-                    .map(file -> "is added on " + file.text()));
   }
 
   private static Stream<RuleMatch> metadataMoved(Change change) {

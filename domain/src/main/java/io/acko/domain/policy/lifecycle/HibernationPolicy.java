@@ -10,6 +10,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -25,11 +26,11 @@ import java.util.TreeMap;
  * Stops all pods together while keeping their PVCs, and tracks the resume. {@code
  * StatefulSetPolicy} recreates the pods.
  *
- * <p>Hibernation starts only from a stable cluster whose data is on PVCs or may be lost. The pods
- * are recorded first, so they do not count as lost and return in the same number. From the first
- * stop to the last return, no node accepts clients without the others: a node that runs alone would
- * recreate a record at generation 1, and that acknowledged write would lose against the older
- * record when the others return.
+ * <p>Hibernation starts only from a stable cluster that runs its spec, and whose data is on PVCs or
+ * may be lost. The pods are recorded first, so they do not count as lost and return in the same
+ * number. From the first stop to the last return, no node accepts clients without the others: a
+ * node that runs alone would recreate a record at generation 1, and that acknowledged write would
+ * lose against the older record when the others return.
  */
 public final class HibernationPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(1);
@@ -69,6 +70,11 @@ public final class HibernationPolicy implements ReconcilePolicy {
    * same reconcile: a node that has failed since cannot be sent the new min-cluster-size.
    */
   private static PolicyResult begin(ReconcileContext context) {
+    if (!context.resource().hasStoppedForHibernation()
+        && HibernationProgress.awaitsRollout(context.observed(), context.operatorState())) {
+      // A wait would block the rollout, which reports its own progress.
+      return new PolicyResult.InSync();
+    }
     HibernationState hibernation = snapshot(context);
     boolean written =
         context

@@ -2,7 +2,6 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.manifest.StatefulSetManifest;
@@ -14,11 +13,11 @@ import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -105,23 +104,16 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                 owner,
                 rack,
                 size,
-                annotations(context, rack, size),
+                annotations(context, rack),
                 VolumeInitMarker.of(owner, rack, existing),
                 security,
                 StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile())));
   }
 
-  /** The hibernated replica count is removed in the same write that restores the replicas. */
-  private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
-    Optional<RackStatefulSet> set = context.topology().forRack(rack.id());
-    JsonObject adopted =
-        PodSpecHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
-    return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
-        .map(
-            one ->
-                adopted.with(
-                    ObjectNames.HIBERNATED_REPLICAS,
-                    JsonValue.of(String.valueOf(one.hibernatedReplicas()))))
-        .orElse(adopted);
+  private static JsonObject annotations(ReconcileContext context, Rack rack) {
+    Optional<ObservedObject> set =
+        context.topology().forRack(rack.id()).map(RackStatefulSet::object);
+    return PodSpecHashAlias.annotations(context.resource(), rack, set)
+        .overlaidBy(HibernatedSpec.annotations(context.observed(), context.operatorState()));
   }
 }

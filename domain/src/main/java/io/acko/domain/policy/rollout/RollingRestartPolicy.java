@@ -29,9 +29,9 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
     Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
-    // Hibernated pods get the new revision when they resume.
+    // Ready pods get the new revision once the cluster has resumed.
     List<ObservedPod> next =
-        context.resource().isHibernatedOrResuming() ? List.of() : rollout.next();
+        context.resource().hasStoppedForHibernation() ? List.of() : rollout.next();
     // Only a Ready pod can be refilled, so one that is about to become Ready is left running.
     if (broken
         .or(() -> next.stream().findFirst())

@@ -28,7 +28,7 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    if (context.resource().isHibernatedOrResuming()
+    if (context.resource().hasStoppedForHibernation()
         || !ScaleUpCalculator.isDue(context.observed())) {
       return new PolicyResult.InSync();
     }

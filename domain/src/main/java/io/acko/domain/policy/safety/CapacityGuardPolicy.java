@@ -1,7 +1,5 @@
 package io.acko.domain.policy.safety;
 
-import io.acko.domain.aerospike.conffile.ConfBlock;
-import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Limit;
@@ -86,7 +84,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     ClusterResource resource = context.resource();
     Optional<ClusterSpec> applied = resource.appliedSpec();
     if (applied.isEmpty()) {
-      return evictingSoonerThanConfigMaps(context);
+      return List.of();
     }
     ClusterSpec inEffect =
         resource.status().lastValidSpec().map(ClusterSpec::read).orElse(applied.get());
@@ -94,27 +92,9 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
         new ArrayList<>(ClusterCapacity.evictingSooner(inEffect, context.spec(), context.names()));
     // A revert may be what lets the servers start.
     names.retainAll(ClusterCapacity.evictingSooner(applied.get(), context.spec(), context.names()));
-    if (context.observed().startedServers().isEmpty()) {
+    if (context.observed().startedServers().isEmpty() || resource.hasStoppedForHibernation()) {
       names.removeAll(NonPersistentNamespaces.namespaces(applied.get(), context.names()));
     }
     return names;
-  }
-
-  /** Without a status, only the ConfigMaps show how a hibernated cluster ran. */
-  private static List<String> evictingSoonerThanConfigMaps(ReconcileContext context) {
-    // The spec must not count as accepted in the reconcile that recovers the hibernation state.
-    boolean hasHibernatedRack =
-        context.topology().statefulSets().stream().anyMatch(set -> set.hibernatedReplicas() > 0);
-    if (!hasHibernatedRack && context.operatorState().hibernation().isEmpty()) {
-      return List.of();
-    }
-    List<ConfBlock> namespaces =
-        context.topology().statefulSets().stream()
-            .flatMap(set -> context.observed().configMapEntry(set.id(), "aerospike.conf").stream())
-            .flatMap(text -> ConfParser.parse(text).known().stream())
-            .flatMap(conf -> conf.blocks("namespace").stream())
-            .toList();
-    return ClusterCapacity.evictingSooner(
-        namespaces, ClusterSpec.MAX_SIZE, context.spec(), context.names());
   }
 }

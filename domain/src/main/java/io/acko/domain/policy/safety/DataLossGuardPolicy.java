@@ -1,6 +1,5 @@
 package io.acko.domain.policy.safety;
 
-import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
@@ -10,7 +9,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.status.Reason;
@@ -21,18 +19,14 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, reverts larger or added files that a pod may use, or
- * lowers its replication factor to 1 during a scale-down.
+ * with one replica, reverts larger or added files that a pod may use, or lowers its replication
+ * factor to 1 during a scale-down.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
- * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
- * to recover from.
+ * pod recreated by a drain or a user starts with it.
  */
 public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static final String DROPPED = "may hold data but was removed from the spec. Add it back";
-  private static final String MOVED =
-      "may not find its data after hibernation. Take back the last change of its storage or racks,"
-          + " and complete it while the cluster is running";
   private static final String ONLY_REPLICA_MOVED =
       "has replication factor 1, and a pod that restarts with the new storage settings would not "
           + "find its records. Revert them until the cluster is Ready with two replicas";
@@ -48,8 +42,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return unlessOverridden(context, dropped(context), DROPPED)
-        .or(() -> unlessOverridden(context, moved(context), MOVED))
-        .or(() -> unlessOverridden(context, movedFromConfigMaps(context), MOVED))
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .or(() -> reverted(context))
@@ -85,7 +77,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   /** The safety checks would catch this too, but only after the second replicas are gone. */
   private static Stream<String> reducedToOneReplica(ReconcileContext context) {
     return context.topology().statefulSets().stream()
-                .allMatch(set -> set.replicasIncludingHibernated() <= set.target())
+                .allMatch(set -> set.replicas() <= set.target())
             || SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())
         ? Stream.empty()
         : files(context)
@@ -133,29 +125,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
                 .resource()
                 .appliedSpec()
                 .map(spec -> names(spec).contains(name))
-                .orElse(context.operatorState().hibernation().isPresent()));
-  }
-
-  private static Stream<String> moved(ReconcileContext context) {
-    return context
-        .resource()
-        .appliedSpec()
-        .filter(_ -> context.resource().isHibernatedOrResuming())
-        .stream()
-        .flatMap(
-            before ->
-                runsAThirdConfiguration(context, before)
-                    ? names(context.spec()).stream()
-                    : NonPersistentNamespaces.compare(
-                        before, context.spec(), context.names(), NamespaceStorage::riskOnChangeTo)
-                        .keySet()
-                        .stream());
-  }
-
-  /** Only the ConfigMaps show a change that hibernation has interrupted, and outlive the status. */
-  private static Stream<String> movedFromConfigMaps(ReconcileContext context) {
-    return context.operatorState().hibernation().stream()
-        .flatMap(_ -> RevertedStorage.fromConfigMaps(context.observed()));
+                .orElse(false));
   }
 
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
@@ -181,17 +151,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
 
   private static boolean hasOneReplica(ClusterSpec spec, String name) {
     return spec.size() == 1 || ReplicationFactors.of(spec).byNamespace().getOrDefault(name, 0) == 1;
-  }
-
-  /** A pod left from a superseded rollout runs a configuration whose storage paths are unknown. */
-  private static boolean runsAThirdConfiguration(ReconcileContext context, ClusterSpec before) {
-    List<String> known =
-        Stream.of(before, context.spec())
-            .flatMap(spec -> ServerConfig.ofRacks(spec).map(ServerConfig::hash))
-            .toList();
-    return context.operatorState().hibernation().isEmpty()
-        && context.observed().pods().stream()
-            .anyMatch(pod -> pod.isServerReady() && !known.contains(pod.runningHash()));
   }
 
   private static Set<String> names(ClusterSpec spec) {

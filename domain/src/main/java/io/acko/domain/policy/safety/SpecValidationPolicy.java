@@ -29,8 +29,14 @@ public final class SpecValidationPolicy implements ReconcilePolicy {
     return violations.isEmpty() ? new PolicyResult.InSync() : PolicyResult.reject(violations);
   }
 
-  /** Otherwise a valid spec may have come and gone between two reconciles, or during a pause. */
+  /**
+   * Otherwise a valid spec may have come and gone between two reconciles, or during a pause or a
+   * hibernation.
+   */
   private static boolean hasSeenEveryUpdate(ReconcileContext context) {
+    if (context.resource().hasStoppedForHibernation()) {
+      return false;
+    }
     ClusterStatus status = context.resource().status();
     boolean wasRejected =
         status

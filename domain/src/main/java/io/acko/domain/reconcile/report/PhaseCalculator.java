@@ -7,6 +7,7 @@ import io.acko.domain.disruption.facts.ForeignNodes;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
+import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
@@ -41,9 +42,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
             : ForeignNodes.detect(input.observed(), input.operatorState(), input.now()).stream();
     List<Problem> pods =
         podProblems.stream().filter(problem -> !main.mentions(problem, input, health)).toList();
+    String waitingEdits = HibernatedSpec.describeWaitingEdits(input.observed().resource());
     return new PhaseCalculator(
         main.phase,
-        Stream.concat(foreignNode, Stream.of(main.reason, Problem.describe(pods)))
+        Stream.concat(foreignNode, Stream.of(main.reason, Problem.describe(pods), waitingEdits))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; ")),
         main.quoted);
@@ -142,7 +144,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
       return new PhaseCalculator(
           ClusterPhase.HIBERNATED,
           "All pods are stopped and their PVCs are kept. Remove "
-              + "spec.lifecycle.hibernated to resume.");
+              + "spec.lifecycle.hibernated to resume");
     }
     if (!health.podProblems().isEmpty()) {
       return new PhaseCalculator(
@@ -222,7 +224,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     if (input.operatorState().journal().scaleDown().isPresent()) {
       return ClusterPhase.SCALING_DOWN;
     }
-    if (input.observed().resource().isHibernatedOrResuming()) {
+    if (input.observed().resource().hasStoppedForHibernation()) {
       return input.observed().resource().lifecycle().isHibernated()
           ? ClusterPhase.SCALING_DOWN
           : ClusterPhase.SCALING_UP;
@@ -240,7 +242,9 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     if (!health.outdated().isEmpty() || isOperating(input.operatorState())) {
       return ClusterPhase.ROLLING_RESTART;
     }
-    return health.surplus() > 0 || !health.removedRackResources().isEmpty()
+    return health.surplus() > 0
+            || !health.removedRackResources().isEmpty()
+            || input.observed().resource().lifecycle().isHibernated()
         ? ClusterPhase.SCALING_DOWN
         : ClusterPhase.IN_PROGRESS;
   }

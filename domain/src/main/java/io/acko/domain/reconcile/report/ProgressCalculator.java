@@ -62,7 +62,7 @@ final class ProgressCalculator {
         health.allPodsReady()
             ? Set.of()
             : SafetyContext.of(observed, input.operatorState(), input.now()).ignored();
-    if (!observed.resource().isHibernatedOrResuming()) {
+    if (!observed.resource().hasStoppedForHibernation()) {
       findPods();
     }
   }

@@ -10,6 +10,7 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ChangeProgress;
@@ -67,6 +68,11 @@ public record StatusCalculator(String operatorVersion) {
     Optional<JsonObject> current =
         Optional.of(resource.spec().document()).filter(StatusCalculator::fits);
     Optional<JsonObject> applied = completed ? current : before.appliedSpec();
+    boolean startsHibernation =
+        input.operatorState().hibernation().isPresent() && !resource.hasStoppedForHibernation();
+    if (startsHibernation) {
+      applied = Optional.of(HibernatedSpec.running(resource.spec())).filter(StatusCalculator::fits);
+    }
     Optional<JsonObject> valid =
         input.specAccepted() || completed ? current : before.acceptedSpec();
     Optional<MigrationStatus> migration = migration(input, health, before);
@@ -83,9 +89,9 @@ public record StatusCalculator(String operatorVersion) {
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())
-            .aerospikeConfig(runningConfig(input.observed(), completed))
+            .aerospikeConfig(runningConfig(input.observed(), completed || startsHibernation))
             .appliedSpec(applied)
-            .acceptedSpec(valid.filter(spec -> !applied.equals(Optional.of(spec))))
+            .acceptedSpec(valid.equals(applied) ? Optional.empty() : valid)
             .operatorVersion(operatorVersion)
             .lastReconcileTime(before.lastReconcileTime())
             .aerospikeClusterSize(health.size())

@@ -34,7 +34,8 @@ public final class ScaleUpCalculator {
 
   /** Returns the replica count of each rack, in spec order. */
   public static List<Integer> replicas(ObservedCluster observed) {
-    return observed.resource().isHibernatedOrResuming()
+    return observed.resource().hasStoppedForHibernation()
+            || HibernationProgress.hasStarted(observed)
         ? observed.resource().spec().racks().stream()
             .map(rack -> hibernatedReplicas(observed, rack.id()))
             .toList()
@@ -77,7 +78,7 @@ public final class ScaleUpCalculator {
   }
 
   private static int hibernatedReplicas(ObservedCluster observed, int rack) {
-    boolean hibernated = observed.resource().status().operatorState().hibernation().isPresent();
+    boolean hibernated = observed.resource().hasStoppedForHibernation();
     return RackTopology.of(observed)
         .forRack(rack)
         .map(set -> replicas(observed, set))

@@ -26,15 +26,13 @@ import java.util.stream.Stream;
  * @param fileSize the size of each file; empty for devices
  * @param startsEmpty whether {@code cold-start-empty} is set. Every start is a cold start
  * @param deletedOnRestart whether {@code deleteLocalStorageOnRestart} deletes one of its PVCs
- * @param indexBudget {@code indexes-memory-budget}; a server aborts if it loads a larger index
  */
 public record NamespaceStorage(
     String name,
     List<StorageLocation> files,
     Optional<BigInteger> fileSize,
     boolean startsEmpty,
-    boolean deletedOnRestart,
-    Optional<BigInteger> indexBudget) {
+    boolean deletedOnRestart) {
 
   public NamespaceStorage {
     files = List.copyOf(files);
@@ -79,8 +77,7 @@ public record NamespaceStorage(
         engine.filter(one -> one.isTrue("cold-start-empty")).isPresent(),
         files.stream()
             .flatMap(file -> storage.pvcVolume(file.volume()).stream())
-            .anyMatch(volume -> isLocal(volume.source(), spec.storage())),
-        namespace.number("indexes-memory-budget").filter(bytes -> bytes.signum() > 0));
+            .anyMatch(volume -> isLocal(volume.source(), spec.storage())));
   }
 
   /**
@@ -106,8 +103,7 @@ public record NamespaceStorage(
         files,
         Optional.of(BigInteger.valueOf(CapacitySetting.FILE_SIZE.in(namespace))),
         /* startsEmpty= */ false,
-        /* deletedOnRestart= */ false,
-        Optional.empty());
+        /* deletedOnRestart= */ false);
   }
 
   /** The default StorageClass is unknown here, so it may be one of those listed. */
@@ -162,12 +158,6 @@ public record NamespaceStorage(
         && fileSize.flatMap(old -> next.fileSize.filter(now -> now.compareTo(old) < 0)).isPresent();
   }
 
-  /** Returns whether {@code next} is the same namespace with a file that is missing or smaller. */
-  boolean losesFilesIn(NamespaceStorage next) {
-    return name.equals(next.name)
-        && (isTruncatedBy(next) || filesMissingFrom(next.files).findAny().isPresent());
-  }
-
   /** Returns the files written this way that a pod reads when it starts with {@code next}. */
   public List<StorageLocation> filesReadBy(NamespaceStorage next) {
     return files.stream()
@@ -180,34 +170,9 @@ public record NamespaceStorage(
     return !filesReadBy(this).isEmpty();
   }
 
-  /**
-   * Returns why not all pods may start with {@code next} at the same time. A file that is new to
-   * the spec may still hold older data, on which the server aborts.
-   */
-  public Optional<String> riskOnChangeTo(NamespaceStorage next) {
-    return lossOnChangeTo(next)
-        .or(
-            () ->
-                next.filesMissingFrom(files)
-                    .findFirst()
-                    .map(file -> "starts to use " + file.text()))
-        .or(
-            () ->
-                hasLargerIndexBudgetThan(next)
-                    ? Optional.of("gets a lower indexes-memory-budget, which its index may exceed")
-                    : Optional.empty());
-  }
-
   /** Returns the files that outlive a pod and are not among the others. */
   public Stream<StorageLocation> filesMissingFrom(List<StorageLocation> others) {
     return files.stream().filter(file -> file.outlivesPod() && !others.contains(file));
-  }
-
-  private boolean hasLargerIndexBudgetThan(NamespaceStorage next) {
-    return !filesReadBy(next).isEmpty()
-        && next.indexBudget
-            .filter(now -> indexBudget.map(old -> now.compareTo(old) < 0).orElse(true))
-            .isPresent();
   }
 
   private boolean isOnPvc() {

@@ -34,24 +34,6 @@ public record RevertedStorage(String namespace, String problem) {
         .flatMap(rack -> inRack(observed, state, applied, rack));
   }
 
-  /** Returns the namespaces for which the spec drops or truncates a file of a ConfigMap. */
-  public static Stream<String> fromConfigMaps(ObservedCluster observed) {
-    ClusterSpec applied = observed.resource().appliedSpec().orElse(observed.spec());
-    List<String> names = new ArrayList<>();
-    for (Rack rack : RemovedRacks.withDesired(observed)) {
-      List<NamespaceStorage> written =
-          NamespaceStorage.inConfigMap(
-              observed, rack.id(), applied.storageOf(applied.rackOr(rack)));
-      for (NamespaceStorage desired :
-          NamespaceStorage.of(observed.spec(), rack, observed.names())) {
-        if (written.stream().anyMatch(old -> old.losesFilesIn(desired))) {
-          names.add(desired.name());
-        }
-      }
-    }
-    return names.stream();
-  }
-
   private static Stream<RevertedStorage> inRack(
       ObservedCluster observed, DisruptionState state, ClusterSpec applied, Rack rack) {
     ClusterSpec spec = observed.spec();

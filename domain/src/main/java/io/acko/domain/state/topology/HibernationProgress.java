@@ -3,6 +3,8 @@ package io.acko.domain.state.topology;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.OperationState;
+import io.acko.domain.status.PersistedOperatorState;
 import java.util.Collections;
 import java.util.SortedMap;
 
@@ -21,6 +23,26 @@ public final class HibernationProgress {
     return observed.resource().lifecycle().isHibernated()
         && (topology.pods().isEmpty()
             || (anyStopped(topology) && areRemainingPodsRecorded(observed)));
+  }
+
+  /**
+   * Returns whether the pods do not yet run the spec. A cluster resumes with one spec, so that must
+   * be the one with which every pod has stopped.
+   */
+  public static boolean awaitsRollout(ObservedCluster observed, PersistedOperatorState state) {
+    RackTopology topology = RackTopology.of(observed);
+    boolean hasRacksOfSpec =
+        observed.spec().racks().stream().allMatch(rack -> topology.forRack(rack.id()).isPresent())
+            && topology.statefulSets().stream()
+                .allMatch(
+                    set ->
+                        set.rack().isPresent()
+                            && set.replicas() == set.target()
+                            && set.hasTemplateOf(observed.resource()));
+    return !hasRacksOfSpec
+        || !PodRevisionComparison.of(observed).outdated().isEmpty()
+        || state.journal().scaleDown().isPresent()
+        || state.operation().filter(OperationState::isInProgress).isPresent();
   }
 
   private static boolean anyStopped(RackTopology topology) {

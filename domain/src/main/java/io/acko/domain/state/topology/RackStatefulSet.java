@@ -56,14 +56,7 @@ public record RackStatefulSet(
         target,
         replicas,
         named(name, replicas),
-        hibernation
-            .map(one -> one.replicasOf(name))
-            .orElseGet(() -> replicas == 0 ? annotatedReplicas(object) : 0));
-  }
-
-  /** Reads the count from the annotation, because the status may have been lost. */
-  private static int annotatedReplicas(ObservedObject object) {
-    return number(object, "metadata", "annotations", ObjectNames.HIBERNATED_REPLICAS).orElse(0);
+        hibernation.map(one -> one.replicasOf(name)).orElse(0));
   }
 
   public String name() {

@@ -98,24 +98,6 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void orderedStatefulSetWithSeveralPodsBlocksHibernationEvenIfTheSpecHasOne() {
-    JsonObject ordered =
-        Clusters.persistent(2)
-            .document()
-            .overlaidBy(Doc.of("{podSpec: {podManagementPolicy: OrderedReady}}"));
-    JsonObject twoRacks = Doc.of("{rackConfig: {racks: [{id: 1}, {id: 2}]}}");
-    TestCluster cluster =
-        TestCluster.stable(ClusterSpec.read(ordered.with("rackConfig", TestCluster.oneRack())))
-            .withSpec(hibernated(ClusterSpec.read(ordered.overlaidBy(twoRacks))))
-            .replicas("demo-1", 2)
-            .replicas("demo-2", 0);
-
-    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
-    assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).reason())
-        .isEqualTo("ResumeNotPossible");
-  }
-
-  @Test
   void podWithMetadataInItsContainerBlocksHibernation() {
     TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withSpec(hibernated(3));
     cluster.pod("demo-0-1").mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));
@@ -128,26 +110,6 @@ class HibernationPolicyTest {
     JsonObject skip = Doc.of("{validationPolicy: {skipWorkDirValidate: true}}");
     cluster.withSpec(ClusterSpec.read(hibernated(3).document().overlaidBy(skip)));
     assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
-  }
-
-  @Test
-  void storageChangeTogetherWithResumeIsRejectedUntilReverted() {
-    ClusterSpec before = Clusters.persistent(3);
-    TestCluster cluster = sleeping(3);
-    cluster.status(cluster.status().withAppliedSpec(before.document()));
-    JsonObject emptied =
-        Doc.of(
-            """
-            {aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine:
-              {type: device, file: /opt/aerospike/data/test.dat, filesize: 4G, cold-start-empty: true}}]}}
-            """);
-
-    cluster.withUnappliedSpec(ClusterSpec.read(before.document().overlaidBy(emptied))).reconcile();
-    assertThat(cluster.status().lastReconcileError()).contains("gets cold-start-empty");
-    assertThat(cluster.replicasOf("demo-0")).isZero();
-
-    cluster.withUnappliedSpec(before).reconcile();
-    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
   }
 
   @Test
@@ -175,20 +137,19 @@ class HibernationPolicyTest {
   }
 
   @Test
-  void changeDuringHibernationCausesNoRestart() {
+  void changeDuringHibernationRollsOutAfterTheResume() {
     TestCluster cluster = sleeping(3);
     ClusterSpec changed = TestCluster.changed(Clusters.persistent(3));
-
     cluster.withUnappliedSpec(hibernated(changed)).reconcile();
-    assertThat(cluster.replicasOf("demo-0")).isZero();
-    assertThat(file(cluster)).contains("proto-fd-max 20000");
-
     cluster.withUnappliedSpec(changed).reconcile();
+    assertThat(file(cluster)).doesNotContain("proto-fd-max 20000");
+
     comesBack(cluster);
     assertThat(ScaleDowns.next(cluster, WHILE)).noneMatch(WriteStep::disrupts);
-    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
-    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(cluster.status().restarts()).as("no restarts").isEmpty();
+    assertThat(cluster.operatorState().hibernation()).isEmpty();
+
+    assertThat(cluster.reconcile().observed().spec()).isEqualTo(changed);
+    assertThat(cluster.status().phaseReason()).contains("preflight");
   }
 
   /** Resumes the cluster and creates its three pods. */

@@ -16,7 +16,6 @@ import io.acko.domain.spec.ObjectKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DataLossGuardPolicyTest {
   private static final String MEMORY = "{type: memory, data-size: 1073741824}";
@@ -28,7 +27,7 @@ class DataLossGuardPolicyTest {
 
   @Test
   void blocksRemovalOfNonEmptyNamespaceUntilOverridden() {
-    TestCluster cluster = running(MEMORY).withUnappliedSpec(spec("tset", MEMORY, false));
+    TestCluster cluster = running(MEMORY).withUnappliedSpec(spec("tset", MEMORY));
     assertThat(cluster.reconcile().plan().steps()).isEmpty();
     assertThat(cluster.status().phaseReason())
         .contains("namespace test", DataLossOverride.ANNOTATION);
@@ -49,44 +48,22 @@ class DataLossGuardPolicyTest {
     cluster.withObject(
         new ObservedObject(map.ref(), map.uid(), map.version(), map.owner(), false, edited));
 
-    assertThat(isHeld(cluster.withUnappliedSpec(spec("tset", MEMORY, false)))).isTrue();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {MEMORY, OTHER})
-  void blocksStorageMoveDuringHibernation(String before) {
-    assertThat(isHeld(running(before).withUnappliedSpec(spec("test", FILE, false)))).isFalse();
-    assertThat(isHeld(running(before).withUnappliedSpec(spec("test", FILE, true)))).isTrue();
+    assertThat(isHeld(cluster.withUnappliedSpec(spec("tset", MEMORY)))).isTrue();
   }
 
   @Test
   void storageMoveOfTheOnlyReplicaReachesNoConfigMapWithoutConsent() {
-    ClusterSpec before = TestCluster.withReplicationFactor(spec("test", FILE, false), 1);
+    ClusterSpec before = TestCluster.withReplicationFactor(spec("test", FILE), 1);
     TestCluster cluster = TestCluster.stable(before);
     cluster.status(Statuses.applied(cluster.status(), before.document()));
     assertThat(isHeld(cluster.withUnappliedSpec(TestCluster.changed(before)))).isFalse();
 
-    cluster.withUnappliedSpec(TestCluster.withReplicationFactor(spec("test", OTHER, false), 1));
+    cluster.withUnappliedSpec(TestCluster.withReplicationFactor(spec("test", OTHER), 1));
     assertThat(cluster.reconcile().plan().steps())
         .allMatch(step -> step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET);
     assertThat(cluster.status().phaseReason()).contains("would not find its records");
 
     assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
-  }
-
-  @Test
-  void allowsOtherChangesDuringHibernation() {
-    assertThat(
-            isHeld(running(FILE).withUnappliedSpec(TestCluster.changed(spec("test", FILE, true)))))
-        .isFalse();
-  }
-
-  @Test
-  void blocksHibernationWhilePodRunsRevertedConfig() {
-    TestCluster cluster = running(FILE).withSpec(spec("test", OTHER, false));
-    cluster.addPod("demo-0-2", 0, "A1");
-
-    assertThat(isHeld(cluster.joined("A1").withUnappliedSpec(spec("test", FILE, true)))).isTrue();
   }
 
   @ParameterizedTest
@@ -98,8 +75,8 @@ class DataLossGuardPolicyTest {
       })
   void holdsRevertOfStorageThatAPodAlreadyUses(
       String engine, String statistic, String value, String message) {
-    TestCluster cluster = running(FILE).withSpec(spec("test", engine, false));
-    ClusterSpec reverted = spec("test", FILE, false);
+    TestCluster cluster = running(FILE).withSpec(spec("test", engine));
+    ClusterSpec reverted = spec("test", FILE);
     assertThat(isHeld(cluster.copy().withUnappliedSpec(reverted))).as("no pod ran it").isFalse();
 
     TestCluster.Pod restarted = cluster.addPod("demo-0-2", 0, TestCluster.KEY);
@@ -114,9 +91,9 @@ class DataLossGuardPolicyTest {
         .noneMatch(step -> step.target().kind() == ObjectKind.CONFIG_MAP);
     assertThat(cluster.status().phaseReason()).contains(message, "demo-0-2");
     assertThat(isHeld(cluster.copy().allowDataLoss("test"))).isFalse();
-    assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", engine, false)))).isFalse();
+    assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", engine)))).isFalse();
     String renamed = FILE.replace("a.dat", "c.dat");
-    assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", renamed, false)))).isFalse();
+    assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", renamed)))).isFalse();
 
     restarted.unreachable();
     assertThat(isHeld(cluster)).as("unknown is not unchanged").isTrue();
@@ -145,18 +122,18 @@ class DataLossGuardPolicyTest {
                     .responses()
                     .set("namespace/test/effective_replication_factor", "" + replicas));
     cluster.reconcile();
-    cluster.withSpec(spec("test", LARGER, false));
+    cluster.withSpec(spec("test", LARGER));
     for (String pod : cluster.podNames().subList(0, down)) {
       cluster.addPod(pod, 0, TestCluster.KEY).down("CrashLoopBackOff").server(state);
     }
-    cluster.withUnappliedSpec(spec("test", FILE, false)).reconcile();
+    cluster.withUnappliedSpec(spec("test", FILE)).reconcile();
 
     assertThat(cluster.status().phaseReason().contains("would truncate")).isEqualTo(held);
     assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
   }
 
   private static TestCluster running(String engine) {
-    TestCluster cluster = TestCluster.stable(spec("test", engine, false));
+    TestCluster cluster = TestCluster.stable(spec("test", engine));
     return cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
   }
 
@@ -164,21 +141,20 @@ class DataLossGuardPolicyTest {
     return new DataLossGuardPolicy().evaluate(cluster.context()) instanceof PolicyResult.Wait;
   }
 
-  private static ClusterSpec spec(String namespace, String engine, boolean hibernated) {
+  private static ClusterSpec spec(String namespace, String engine) {
     String more =
-        "{lifecycle: {hibernated: %s}, storage: {volumes: [{name: d, aerospike: {path: /data},"
+        "{storage: {volumes: [{name: d, aerospike: {path: /data},"
             + " source: {persistentVolume: {size: 10Gi}}}]}, aerospikeConfig: {namespaces:"
             + " [{name: %s, replication-factor: 2, storage-engine: %s}]}}";
     return ClusterSpec.read(
-        Clusters.specDocument(3).overlaidBy(Doc.of(more.formatted(hibernated, namespace, engine))));
+        Clusters.specDocument(3).overlaidBy(Doc.of(more.formatted(namespace, engine))));
   }
 
   @Test
   void holdsRevertThatWouldTruncateTheFilesOfARemovedRack() {
-    TestCluster cluster = running(FILE).withSpec(spec("test", LARGER, false));
+    TestCluster cluster = running(FILE).withSpec(spec("test", LARGER));
     cluster.addPod("demo-0-2", 0, TestCluster.KEY).unreachable();
-    JsonObject moved =
-        spec("test", FILE, false).document().with("rackConfig", TestCluster.oneRack());
+    JsonObject moved = spec("test", FILE).document().with("rackConfig", TestCluster.oneRack());
 
     cluster.withUnappliedSpec(ClusterSpec.read(moved)).reconcile();
 

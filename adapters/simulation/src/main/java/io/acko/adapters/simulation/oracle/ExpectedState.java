@@ -45,9 +45,13 @@ final class ExpectedState {
   private final ObjectNames names;
 
   ExpectedState(ObjectStore store, StoredObject cluster) {
+    this(store, cluster, spec(cluster));
+  }
+
+  private ExpectedState(ObjectStore store, StoredObject cluster, ClusterSpec spec) {
     this.store = store;
     this.cluster = cluster;
-    this.spec = spec(cluster);
+    this.spec = spec;
     this.names = names(cluster);
   }
 
@@ -87,6 +91,10 @@ final class ExpectedState {
 
   /** Returns the first difference from the desired state, if any. */
   Optional<String> firstDifference(IntPredicate lacksRoom) {
+    if (isHibernated() && cluster.clusterStatus().operatorState().hibernation().isPresent()) {
+      // Edits wait for the resume, where ResumeOracle compares the pods with those that stopped.
+      return resource().or(this::stopped).or(this::phase).or(this::members);
+    }
     return resource()
         .or(this::objects)
         .or(this::network)
@@ -95,6 +103,20 @@ final class ExpectedState {
         .or(() -> budget(lacksRoom))
         .or(this::phase)
         .or(this::members);
+  }
+
+  /** Requires the objects of the spec with which the cluster stopped, and no pods. */
+  private Optional<String> stopped() {
+    ClusterSpec applied = ClusterSpec.read(cluster.clusterStatus().appliedSpec().orElseThrow());
+    ExpectedState then = new ExpectedState(store, cluster, applied);
+    return then.objects().or(then::scaledToZero).or(then::pods);
+  }
+
+  private Optional<String> scaledToZero() {
+    return spec.racks().stream()
+        .filter(rack -> find(names.statefulSet(rack.id())).orElseThrow().replicas() > 0)
+        .findFirst()
+        .map(rack -> "rack " + rack.id() + " is not scaled to zero");
   }
 
   private Optional<String> members() {

@@ -32,6 +32,7 @@ import io.acko.adapters.simulation.oracle.OwnershipOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
+import io.acko.adapters.simulation.oracle.ResumeOracle;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
@@ -118,6 +119,7 @@ final class OracleSet {
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
+        new ResumeOracle(store, violations),
         new VolumeSizeOracle(store, env.aerospike(), violations),
         new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));

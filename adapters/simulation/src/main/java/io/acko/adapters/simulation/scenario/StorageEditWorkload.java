@@ -11,14 +11,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Edits that are safe only in some states. The user changes the storage, may hibernate the cluster
- * before that has finished, and makes a second edit. The operator has to refuse it or keep every
- * record. The user takes back what is refused, and never accepts a loss.
+ * Edits that are safe only in some states. The user changes the storage, may ask for hibernation
+ * before that has finished, and makes a second edit, which must wait for the resume. The operator
+ * has to refuse it or keep every record. The user takes back what is refused, and never accepts a
+ * loss.
  */
 final class StorageEditWorkload {
   private static final long SIZE_STEP_BYTES = 512L << 20;
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(3);
-  private static final Duration HIBERNATION_TIME = Duration.ofMinutes(10);
+  private static final Duration HIBERNATION_TIME = Duration.ofMinutes(30);
   private static final Duration REACTION_TIME = Duration.ofMinutes(4);
 
   private final SimulationEnvironment env;
@@ -74,13 +75,17 @@ final class StorageEditWorkload {
     double seconds = random.logUniform(5, (double) LONGEST_PAUSE.toSeconds());
     Duration pause = Duration.ofSeconds((long) seconds);
     engine.run(scheduler.time("storage edits", "pause", pause, LONGEST_PAUSE));
+    boolean isHibernated = spec.hasPvcs() && flag("hibernates", 0.8) && hibernate();
     Edit second =
-        spec.hasPvcs() && flag("hibernates", 0.8) && hibernate()
+        isHibernated
             ? oneOf("second", first.reversed(), first.reversed(), singleNode(), moreReplicas())
             : first.reversed();
     apply(second.make());
     engine.run(Duration.ofSeconds(10));
     apply(() -> spec.hibernated(false));
+    if (isHibernated) {
+      engine.runUntil(this::hasResumed, HIBERNATION_TIME);
+    }
     engine.run(REACTION_TIME);
     if (isRefused()) {
       apply(second.revert());
@@ -90,6 +95,16 @@ final class StorageEditWorkload {
   private boolean hibernate() {
     apply(() -> spec.hibernated(true));
     return engine.runUntil(() -> env.user().isInPhase(ClusterPhase.HIBERNATED), HIBERNATION_TIME);
+  }
+
+  private boolean hasResumed() {
+    return env.user()
+        .cluster()
+        .orElseThrow()
+        .clusterStatus()
+        .operatorState()
+        .hibernation()
+        .isEmpty();
   }
 
   private boolean isRefused() {

@@ -233,7 +233,7 @@ class HistoryScenarioTest {
   @ParameterizedTest
   @MethodSource("editsOfAHibernatedCluster")
   @Tag("full")
-  void resumeWaitsUntilAnUnsafeEditIsTakenBack(
+  void unsafeEditWaitsUntilTheClusterHasResumed(
       Consumer<SpecBuilder> interrupted, Consumer<SpecBuilder> unsafe) {
     UnaryOperator<SpecBuilder> initial =
         one -> one.racks(1).pvcs(true).expiration(true).storageEngine(evictingAt(25));
@@ -249,10 +249,9 @@ class HistoryScenarioTest {
     SpecBuilder edited = initial.apply(new SpecBuilder());
     unsafe.accept(edited);
     env.user().edit(cluster -> cluster.with("spec", edited.build()));
+    assertThat(env.engine().runUntil(() -> !env.user().pods().isEmpty(), TIMEOUT)).isTrue();
     env.engine().run(A_WHILE);
 
-    assertThat(blocked().reason()).isEqualTo("SpecWouldLoseData");
-    assertThat(env.user().pods()).isEmpty();
     spec.hibernated(false);
     converge();
     assertThat(violations()).isEmpty();
@@ -260,7 +259,7 @@ class HistoryScenarioTest {
 
   @Test
   @Tag("full")
-  void removedRackResumesWithTheNewReplicationFactor() {
+  void rackIsRemovedAndTheFactorLoweredAfterTheResume() {
     spec.size(4).racks(2).rackWithOwnFiles(2).replicationFactor(3).pvcs(true);
     create();
     spec.hibernated(true);

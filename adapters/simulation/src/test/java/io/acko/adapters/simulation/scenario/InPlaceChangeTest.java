@@ -78,13 +78,15 @@ class InPlaceChangeTest {
   }
 
   @Test
-  void resumeWithALargerFileWaitsForTheCapacity() {
+  void resumeDoesNotWaitForTheCapacityOfALargerFile() {
     spec.hibernated(true);
     apply();
-    first = List.of();
 
-    spec.hibernated(false);
-    expandSlowly();
+    env.kubernetes().delayVolumesBy(Duration.ofMinutes(15));
+    spec.hibernated(false).storageFactor(3);
+    apply();
+    assertThat(pods()).hasSize(2);
+    assertThat(status().problem(Reason.WAITING_FOR_VOLUME_EXPANSION)).isPresent();
 
     env.engine().run(Duration.ofMinutes(20));
     assertThat(pods()).hasSize(2);

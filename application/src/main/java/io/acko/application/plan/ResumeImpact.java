@@ -1,0 +1,98 @@
+package io.acko.application.plan;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.topology.PodSpecHash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Determines the effect of a spec on a cluster that first resumes as it stopped. */
+public final class ResumeImpact {
+  private static final String LATER = "after the resume, ";
+
+  private final ObservedCluster observed;
+  private final ClusterSpec resumed;
+  private final ClusterSpec desired;
+
+  /** Takes the cluster with the spec with which it resumes, and the spec that follows. */
+  public ResumeImpact(ObservedCluster observed, ClusterSpec desired) {
+    this.observed = observed;
+    this.resumed = observed.spec();
+    this.desired = desired;
+  }
+
+  /** Returns the configuration changes that wait for the resume. */
+  public List<ConfigChangeImpact> configuration() {
+    return resumed.racks().stream().flatMap(rack -> configuration(rack).stream()).toList();
+  }
+
+  private Optional<ConfigChangeImpact> configuration(Rack rack) {
+    List<String> staying = staying(rack);
+    ServerConfig before = ServerConfig.of(resumed, rack);
+    ServerConfig after = ServerConfig.of(desired, desired.rackOr(rack));
+    if (staying.isEmpty() || before.hash().equals(after.hash())) {
+      return Optional.empty();
+    }
+    ConfigChangeSet change = before.changeTo(after, observed.names(), desired);
+    boolean isDynamic = desired.enableDynamicConfigUpdate() && ConfigUpdate.isDynamic(change);
+    return Optional.of(
+        new ConfigChangeImpact(
+            rack.id(), staying, Optional.of(new ConfigUpdate(change, isDynamic))));
+  }
+
+  /** Returns what happens to the pods in the resume, followed by what happens afterwards. */
+  public List<PodImpact> pods() {
+    List<PodImpact> all = new ArrayList<>();
+    List<String> members = pods(resumed);
+    if (!desired.lifecycle().isHibernated()) {
+      add(all, members, PodImpact.Action.CREATE, "the cluster resumes as it stopped");
+    }
+    List<String> added = new ArrayList<>(pods(desired));
+    added.removeAll(members);
+    add(all, added, PodImpact.Action.CREATE, LATER + "the pod is added");
+    resumed.racks().forEach(rack -> update(all, rack));
+    List<String> removed = new ArrayList<>(members);
+    removed.removeAll(pods(desired));
+    add(all, removed, PodImpact.Action.REMOVE, LATER + "the pod is removed");
+    return all;
+  }
+
+  private void update(List<PodImpact> all, Rack rack) {
+    String before = PodSpecHash.digest(resumed, rack);
+    if (!before.equals(PodSpecHash.digest(desired, desired.rackOr(rack)))) {
+      add(all, staying(rack), PodImpact.Action.RESTART, LATER + "its pod template changes");
+      return;
+    }
+    Optional<ConfigChangeImpact> config = configuration(rack);
+    if (config.isPresent()) {
+      PodImpact.Action action =
+          config.get().avoidsRestart() ? PodImpact.Action.RECONFIGURE : PodImpact.Action.RESTART;
+      add(all, staying(rack), action, LATER + "its configuration changes");
+    }
+  }
+
+  private static void add(
+      List<PodImpact> all, List<String> pods, PodImpact.Action action, String why) {
+    pods.forEach(pod -> all.add(new PodImpact(pod, action, List.of(why))));
+  }
+
+  private List<String> staying(Rack rack) {
+    return pods(resumed, rack).stream().filter(pods(desired)::contains).toList();
+  }
+
+  private List<String> pods(ClusterSpec spec) {
+    return spec.racks().stream().flatMap(rack -> pods(spec, rack).stream()).toList();
+  }
+
+  private List<String> pods(ClusterSpec spec, Rack rack) {
+    return IntStream.range(0, spec.rackSizes().get(spec.racks().indexOf(rack)))
+        .mapToObj(ordinal -> observed.names().pod(rack.id(), ordinal))
+        .toList();
+  }
+}

@@ -1,0 +1,182 @@
+package io.acko.domain.state.topology;
+
+import io.acko.domain.aerospike.parameter.ConfNumberParser;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Builds the spec with which a hibernated cluster resumes. All its servers start together, so no
+ * replica could repair the damage of an edit. Everything that reaches a pod therefore stays as it
+ * stopped, except for the fields listed here, none of which can lose a record.
+ */
+final class ResumeSpec {
+  private static final String RACK = "rackConfig.racks[id].";
+  private static final String SERVER = "podSpec.aerospikeContainer.";
+
+  /** The top-level fields that decide which pods there are and what they run. */
+  private static final List<String> HELD =
+      Stream.concat(Stream.of("size", "aerospikeConfig"), PodSpecHash.sections().stream()).toList();
+
+  /** Scheduling, resources, the source of the image, and what may be deleted or ignored. */
+  private static final List<Field> ALWAYS =
+      concat(
+          List.of(new Field("image", ResumeSpec::isSameServer)),
+          any(
+              "podSpec.",
+              "imagePullSecrets",
+              "serviceAccountName",
+              "affinity",
+              "tolerations",
+              "nodeSelector",
+              "topologySpreadConstraints",
+              "priorityClassName",
+              "multiPodPerHost",
+              "metadata"),
+          any(SERVER, "resources"),
+          any(RACK, "zone", "region", "nodeName", "rackLabel", "podSpec"),
+          any("rackConfig.", "maxIgnorablePods"),
+          pvcDeletion("storage."),
+          pvcDeletion(RACK + "storage."));
+
+  /** What else can keep a pod from starting as it stopped. */
+  private static final List<Field> CURES =
+      concat(
+          serverCures("aerospikeConfig."),
+          serverCures(RACK + "aerospikeConfig."),
+          any(SERVER, "securityContext", "startupProbe", "readinessProbe", "livenessProbe"),
+          any("podSpec.", "securityContext", "initContainers", "sidecars"),
+          any("monitoring.", "exporterImage", "resources", "env"));
+
+  /**
+   * A field that follows the requested spec.
+   *
+   * @param path below {@code spec}; {@code racks[id]} pairs the items of a list by that key
+   * @param accepts judges the change from the stopped value to the requested one
+   */
+  private record Field(
+      String path, BiPredicate<Optional<JsonValue>, Optional<JsonValue>> accepts) {}
+
+  private ResumeSpec() {}
+
+  /** Returns the stopped spec with the edits that any resume may need. */
+  static JsonObject of(JsonObject stopped, JsonObject requested) {
+    JsonObject spec = requested;
+    for (String section : HELD) {
+      spec = with(spec, section, stopped.get(section));
+    }
+    return take(ALWAYS, spec, requested);
+  }
+
+  /** Adds the edits that can cure a pod that does not start. */
+  static JsonObject withCures(JsonObject spec, JsonObject requested) {
+    return take(CURES, spec, requested);
+  }
+
+  /** A cold start aborts at a memory limit, and ignores the limits on storage (server 8.1.2). */
+  private static List<Field> serverCures(String config) {
+    String namespace = config + "namespaces[name].";
+    return concat(
+        any(config, "logging"),
+        any(config + "service.", "proto-fd-max", "enforce-best-practices", "auto-pin"),
+        any(namespace, "stop-writes-sys-memory-pct", "index-stage-size", "sindex-stage-size"),
+        any(namespace + "storage-engine.", "defrag-startup-minimum"),
+        List.of(
+            // A lower budget can evict records during the start.
+            new Field(namespace + "indexes-memory-budget", ResumeSpec::isLargerBudget),
+            // Only a namespace without files has this setting, and it starts empty.
+            new Field(
+                namespace + "storage-engine.data-size",
+                (stopped, requested) -> stopped.isPresent() && requested.isPresent())));
+  }
+
+  private static List<Field> pvcDeletion(String storage) {
+    return any(
+        storage,
+        "volumes[name].cascadeDelete",
+        "filesystemVolumePolicy.cascadeDelete",
+        "blockVolumePolicy.cascadeDelete",
+        "deleteLocalStorageOnRestart",
+        "localStorageClasses");
+  }
+
+  private static boolean isSameServer(Optional<JsonValue> stopped, Optional<JsonValue> requested) {
+    String before = stopped.flatMap(JsonValue::asText).orElse("");
+    String after = requested.flatMap(JsonValue::asText).orElse("");
+    return tagAndDigest(before).equals(tagAndDigest(after));
+  }
+
+  private static String tagAndDigest(String image) {
+    return image.substring(image.lastIndexOf('/') + 1).replaceFirst("^[^:@]*", "");
+  }
+
+  /** Zero, the default, is no limit. */
+  private static boolean isLargerBudget(
+      Optional<JsonValue> stopped, Optional<JsonValue> requested) {
+    BigInteger before = bytes(stopped);
+    BigInteger after = bytes(requested);
+    return after.signum() == 0 || (before.signum() > 0 && after.compareTo(before) > 0);
+  }
+
+  private static BigInteger bytes(Optional<JsonValue> value) {
+    return value.flatMap(JsonValue::asText).flatMap(ConfNumberParser::size).orElse(BigInteger.ZERO);
+  }
+
+  private static JsonObject take(List<Field> fields, JsonObject spec, JsonObject requested) {
+    JsonObject result = spec;
+    for (Field field : fields) {
+      result = take(field, field.path(), result, requested);
+    }
+    return result;
+  }
+
+  private static JsonObject take(Field field, String path, JsonObject into, JsonObject from) {
+    String[] parts = path.split("\\.", 2);
+    String name = parts[0];
+    if (parts.length == 1) {
+      return field.accepts().test(into.get(name), from.get(name))
+          ? with(into, name, from.get(name))
+          : into;
+    }
+    if (name.endsWith("]")) {
+      String list = name.substring(0, name.indexOf('['));
+      String key = name.substring(list.length() + 1, name.length() - 1);
+      List<JsonObject> items = new ArrayList<>();
+      for (JsonObject item : into.list(list).maps()) {
+        Optional<JsonObject> edited =
+            from.objects(list).filter(other -> other.get(key).equals(item.get(key))).findFirst();
+        items.add(edited.map(other -> take(field, parts[1], item, other)).orElse(item));
+      }
+      return items.isEmpty() ? into : into.with(list, JsonArray.of(items));
+    }
+    JsonObject child = take(field, parts[1], into.map(name), from.map(name));
+    if (child.equals(into.map(name))) {
+      return into;
+    }
+    // An empty object would give the pods another hash than the requested spec does.
+    return child.isEmpty() && !from.has(name) ? into.without(name) : into.with(name, child);
+  }
+
+  private static JsonObject with(JsonObject object, String name, Optional<JsonValue> value) {
+    return value.map(one -> object.with(name, one)).orElseGet(() -> object.without(name));
+  }
+
+  private static List<Field> any(String prefix, String... names) {
+    return Stream.of(names).map(name -> new Field(prefix + name, (_, _) -> true)).toList();
+  }
+
+  @SafeVarargs
+  private static List<Field> concat(List<Field>... lists) {
+    List<Field> all = new ArrayList<>();
+    for (List<Field> list : lists) {
+      all.addAll(list);
+    }
+    return List.copyOf(all);
+  }
+}

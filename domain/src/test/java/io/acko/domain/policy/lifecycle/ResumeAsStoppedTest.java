@@ -1,0 +1,139 @@
+package io.acko.domain.policy.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ScaleDowns;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ResumeAsStoppedTest {
+  private static final Duration WHILE = Duration.ofMinutes(2);
+  private static final String HIBERNATED = "{lifecycle: {hibernated: true}}";
+  private static final String NAMESPACE =
+      """
+      {aerospikeConfig: {namespaces: [{name: test, replication-factor: %d, indexes-memory-budget: %s,
+        storage-engine: {type: device, file: /opt/aerospike/data/%s, filesize: 4G}}]}}
+      """;
+  private static final ClusterSpec STOPPED =
+      edited(Clusters.persistent(3), NAMESPACE.formatted(2, "2G", "test.dat"));
+  private static final ClusterSpec DANGEROUS =
+      edited(edited(STOPPED, NAMESPACE.formatted(3, "3G", "other.dat")), "{size: 5}");
+
+  @ParameterizedTest(name = "status lost: {0}")
+  @ValueSource(booleans = {false, true})
+  void editsWaitUntilTheClusterHasResumed(boolean losesStatus) {
+    TestCluster cluster = hibernated();
+    if (losesStatus) {
+      cluster.status(ClusterStatus.NONE);
+    }
+
+    cluster.withUnappliedSpec(edited(DANGEROUS, HIBERNATED)).reconcile();
+    cluster.later(WHILE).reconcile();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
+    assertThat(cluster.status().phaseReason())
+        .contains("edits that wait until the cluster has resumed", "spec.size");
+
+    cluster.withUnappliedSpec(DANGEROUS).reconcile();
+    if (losesStatus) {
+      cluster.status(ClusterStatus.NONE);
+    }
+    cluster.reconcile();
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
+    assertThat(file(cluster)).contains("test.dat", "replication-factor 2", "min-cluster-size 3");
+  }
+
+  @Test
+  void cureAppliesOnlyOnceAServerFailsAndBringsNoOtherEdit() {
+    TestCluster cluster = resumingWith(DANGEROUS);
+    assertThat(file(cluster)).containsPattern("indexes-memory-budget (2G|2147483648)");
+
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    List<WriteStep> repair = ScaleDowns.next(cluster, WHILE);
+
+    assertThat(repair).extracting(step -> step.target().name()).containsExactly("demo-0-1");
+    assertThat(file(cluster))
+        .containsPattern("indexes-memory-budget (3G|3221225472)")
+        .contains("test.dat", "replication-factor 2");
+
+    cluster.addPod("demo-0-1", 0, "ABA").server(ServerContainerState.RUNNING);
+    cluster.reconcile();
+    assertThat(file(cluster)).containsPattern("indexes-memory-budget (3G|3221225472)");
+  }
+
+  @Test
+  void lowerIndexBudgetIsNoCure() {
+    TestCluster cluster = resumingWith(edited(STOPPED, NAMESPACE.formatted(2, "1G", "test.dat")));
+
+    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    ScaleDowns.next(cluster, WHILE);
+
+    assertThat(file(cluster)).containsPattern("indexes-memory-budget (2G|2147483648)");
+  }
+
+  @Test
+  void schedulingAndRegistryApplyButNoOtherVersion() {
+    String mirror = "mirror.example:5000/" + STOPPED.image();
+    TestCluster cluster = hibernated();
+
+    ClusterSpec moved =
+        edited(STOPPED, "{image: '" + mirror + "', podSpec: {nodeSelector: {pool: b}}}");
+    assertThat(inEffect(cluster, moved)).isEqualTo(moved);
+
+    assertThat(inEffect(cluster, edited(STOPPED, "{image: 'aerospike:ce-8.1.9.0'}")))
+        .isEqualTo(STOPPED);
+  }
+
+  @Test
+  void hibernationStartsAfterTheRollout() {
+    TestCluster cluster =
+        TestCluster.stable(STOPPED).withSpec(edited(TestCluster.changed(STOPPED), HIBERNATED));
+
+    assertThat(ScaleDowns.next(cluster, WHILE))
+        .extracting(step -> step.target().name())
+        .containsExactly("demo-0-2");
+    assertThat(cluster.operatorState().hibernation()).isEmpty();
+  }
+
+  private static ClusterSpec inEffect(TestCluster cluster, ClusterSpec requested) {
+    return cluster.withUnappliedSpec(requested).reconcile().observed().spec();
+  }
+
+  private static TestCluster resumingWith(ClusterSpec requested) {
+    TestCluster cluster = hibernated();
+    cluster.withUnappliedSpec(edited(requested, "{lifecycle: {preflight: false}}")).reconcile();
+    for (int i = 0; i < 3; i++) {
+      cluster.addPod("demo-0-" + i, 0, "ABA").server(ServerContainerState.RUNNING);
+    }
+    cluster.reconcile();
+    return cluster;
+  }
+
+  private static TestCluster hibernated() {
+    TestCluster cluster =
+        TestCluster.stable(STOPPED).withPvcs().withSpec(edited(STOPPED, HIBERNATED));
+    ScaleDowns.next(cluster, WHILE);
+    cluster.replicas("demo-0", 0);
+    cluster.podNames().forEach(cluster::without);
+    ScaleDowns.next(cluster, WHILE);
+    return cluster;
+  }
+
+  private static String file(TestCluster cluster) {
+    return cluster.observed().configMapEntry(0, "aerospike.conf").orElseThrow();
+  }
+
+  private static ClusterSpec edited(ClusterSpec spec, String patch) {
+    return ClusterSpec.read(spec.document().overlaidBy(Doc.of(patch)));
+  }
+}
