@@ -149,7 +149,7 @@ class HibernationPolicyTest {
     assertThat(cluster.operatorState().hibernation()).isEmpty();
 
     assertThat(cluster.reconcile().observed().spec()).isEqualTo(changed);
-    assertThat(cluster.status().phaseReason()).contains("preflight");
+    assertThat(cluster.status().phaseReason()).contains("Restart of demo-0-2");
   }
 
   /** Resumes the cluster and creates its three pods. */

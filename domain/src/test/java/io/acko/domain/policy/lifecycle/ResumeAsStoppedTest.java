@@ -1,5 +1,9 @@
 package io.acko.domain.policy.lifecycle;
 
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.json.JsonObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -30,6 +34,9 @@ class ResumeAsStoppedTest {
   private static final ClusterSpec DANGEROUS =
       edited(edited(STOPPED, NAMESPACE.formatted(3, "3G", "other.dat")), "{size: 5}");
 
+  private static final PodProblem ABORTED =
+      PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 1, "CRITICAL (drv_ssd): hit stop-writes limit before drive scan completed");
+
   @ParameterizedTest(name = "status lost: {0}")
   @ValueSource(booleans = {false, true})
   void editsWaitUntilTheClusterHasResumed(boolean losesStatus) {
@@ -41,7 +48,7 @@ class ResumeAsStoppedTest {
     cluster.withUnappliedSpec(edited(DANGEROUS, HIBERNATED)).reconcile();
     cluster.later(WHILE).reconcile();
     assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
-    assertThat(cluster.status().phaseReason())
+    assertThat(cluster.status().condition(ConditionType.READY).orElseThrow().message())
         .contains("edits that wait until the cluster has resumed", "spec.size");
 
     cluster.withUnappliedSpec(DANGEROUS).reconcile();
@@ -56,29 +63,29 @@ class ResumeAsStoppedTest {
   @Test
   void cureAppliesOnlyOnceAServerFailsAndBringsNoOtherEdit() {
     TestCluster cluster = resumingWith(DANGEROUS);
-    assertThat(file(cluster)).containsPattern("indexes-memory-budget (2G|2147483648)");
+    assertThat(file(cluster)).contains("indexes-memory-budget 2G");
 
-    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    cluster.pod("demo-0-1").failing(ABORTED).server(ServerContainerState.ENDED);
     List<WriteStep> repair = ScaleDowns.next(cluster, WHILE);
 
     assertThat(repair).extracting(step -> step.target().name()).containsExactly("demo-0-1");
     assertThat(file(cluster))
-        .containsPattern("indexes-memory-budget (3G|3221225472)")
+        .contains("indexes-memory-budget 3G")
         .contains("test.dat", "replication-factor 2");
 
-    cluster.addPod("demo-0-1", 0, "ABA").server(ServerContainerState.RUNNING);
+    cluster.addPod("demo-0-1", 0, "ABA").server(ServerContainerState.ABSENT);
     cluster.reconcile();
-    assertThat(file(cluster)).containsPattern("indexes-memory-budget (3G|3221225472)");
+    assertThat(file(cluster)).contains("indexes-memory-budget 3G");
   }
 
   @Test
   void lowerIndexBudgetIsNoCure() {
     TestCluster cluster = resumingWith(edited(STOPPED, NAMESPACE.formatted(2, "1G", "test.dat")));
 
-    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    cluster.pod("demo-0-1").failing(ABORTED).server(ServerContainerState.ENDED);
     ScaleDowns.next(cluster, WHILE);
 
-    assertThat(file(cluster)).containsPattern("indexes-memory-budget (2G|2147483648)");
+    assertThat(file(cluster)).contains("indexes-memory-budget 2G");
   }
 
   @Test
@@ -87,10 +94,10 @@ class ResumeAsStoppedTest {
     TestCluster cluster = hibernated();
 
     ClusterSpec moved =
-        edited(STOPPED, "{image: '" + mirror + "', podSpec: {nodeSelector: {pool: b}}}");
+        edited(withImage(mirror), "{podSpec: {nodeSelector: {pool: b}}}");
     assertThat(inEffect(cluster, moved)).isEqualTo(moved);
 
-    assertThat(inEffect(cluster, edited(STOPPED, "{image: 'aerospike:ce-8.1.9.0'}")))
+    assertThat(inEffect(cluster, withImage("aerospike:ce-8.1.9.0")))
         .isEqualTo(STOPPED);
   }
 
@@ -105,6 +112,10 @@ class ResumeAsStoppedTest {
     assertThat(cluster.operatorState().hibernation()).isEmpty();
   }
 
+  private static ClusterSpec withImage(String image) {
+    return ClusterSpec.read(STOPPED.document().overlaidBy(JsonObject.of("image", image)));
+  }
+
   private static ClusterSpec inEffect(TestCluster cluster, ClusterSpec requested) {
     return cluster.withUnappliedSpec(requested).reconcile().observed().spec();
   }
@@ -113,7 +124,7 @@ class ResumeAsStoppedTest {
     TestCluster cluster = hibernated();
     cluster.withUnappliedSpec(edited(requested, "{lifecycle: {preflight: false}}")).reconcile();
     for (int i = 0; i < 3; i++) {
-      cluster.addPod("demo-0-" + i, 0, "ABA").server(ServerContainerState.RUNNING);
+      cluster.addPod("demo-0-" + i, 0, "ABA").server(ServerContainerState.ABSENT);
     }
     cluster.reconcile();
     return cluster;
