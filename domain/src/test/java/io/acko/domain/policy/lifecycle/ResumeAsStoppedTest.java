@@ -1,20 +1,20 @@
 package io.acko.domain.policy.lifecycle;
 
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.observation.PodProblem;
-import io.acko.domain.status.ConditionType;
-import io.acko.domain.json.JsonObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,11 @@ class ResumeAsStoppedTest {
       edited(edited(STOPPED, NAMESPACE.formatted(3, "3G", "other.dat")), "{size: 5}");
 
   private static final PodProblem ABORTED =
-      PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 1, "CRITICAL (drv_ssd): hit stop-writes limit before drive scan completed");
+      PodProblem.terminated(
+          ObjectNames.SERVER_CONTAINER,
+          "Error",
+          1,
+          "CRITICAL (drv_ssd): hit stop-writes limit before drive scan completed");
 
   @ParameterizedTest(name = "status lost: {0}")
   @ValueSource(booleans = {false, true})
@@ -73,7 +77,7 @@ class ResumeAsStoppedTest {
         .contains("indexes-memory-budget 3G")
         .contains("test.dat", "replication-factor 2");
 
-    cluster.addPod("demo-0-1", 0, "ABA").server(ServerContainerState.ABSENT);
+    cluster.addPod("demo-0-1", 0, "ABA").restartContainer().server(ServerContainerState.RUNNING);
     cluster.reconcile();
     assertThat(file(cluster)).contains("indexes-memory-budget 3G");
   }
@@ -93,12 +97,10 @@ class ResumeAsStoppedTest {
     String mirror = "mirror.example:5000/" + STOPPED.image();
     TestCluster cluster = hibernated();
 
-    ClusterSpec moved =
-        edited(withImage(mirror), "{podSpec: {nodeSelector: {pool: b}}}");
+    ClusterSpec moved = edited(withImage(mirror), "{podSpec: {nodeSelector: {pool: b}}}");
     assertThat(inEffect(cluster, moved)).isEqualTo(moved);
 
-    assertThat(inEffect(cluster, withImage("aerospike:ce-8.1.9.0")))
-        .isEqualTo(STOPPED);
+    assertThat(inEffect(cluster, withImage("aerospike:ce-8.1.9.0"))).isEqualTo(STOPPED);
   }
 
   @Test
@@ -124,7 +126,10 @@ class ResumeAsStoppedTest {
     TestCluster cluster = hibernated();
     cluster.withUnappliedSpec(edited(requested, "{lifecycle: {preflight: false}}")).reconcile();
     for (int i = 0; i < 3; i++) {
-      cluster.addPod("demo-0-" + i, 0, "ABA").server(ServerContainerState.ABSENT);
+      cluster
+          .addPod("demo-0-" + i, 0, "ABA")
+          .restartContainer()
+          .server(ServerContainerState.RUNNING);
     }
     cluster.reconcile();
     return cluster;
