@@ -249,7 +249,7 @@ class HistoryScenarioTest {
     SpecBuilder edited = initial.apply(new SpecBuilder());
     unsafe.accept(edited);
     env.user().edit(cluster -> cluster.with("spec", edited.build()));
-    assertThat(env.engine().runUntil(() -> !env.user().pods().isEmpty(), TIMEOUT)).isTrue();
+    assertThat(env.engine().runUntil(this::resumesOrRejectsSmallerFiles, TIMEOUT)).isTrue();
     env.engine().run(A_WHILE);
 
     spec.hibernated(false);
@@ -269,6 +269,12 @@ class HistoryScenarioTest {
     converge();
 
     assertThat(violations()).isEmpty();
+  }
+
+  /** Validation compares with the spec with which the cluster stopped, also without a status. */
+  private boolean resumesOrRejectsSmallerFiles() {
+    String error = env.user().cluster().orElseThrow().clusterStatus().lastReconcileError();
+    return !env.user().pods().isEmpty() || error.contains("cannot be reduced");
   }
 
   private boolean hasUnreadyPod() {
