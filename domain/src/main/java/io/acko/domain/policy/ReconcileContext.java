@@ -94,13 +94,13 @@ public record ReconcileContext(
                         /* specUnverified= */ false));
   }
 
-  /** Returns the validation result; empty during deletion. */
+  /** Validates the spec, with any edits that wait for a resume; empty during deletion. */
   public ValidatedSpec validation() {
     return resource().deleting()
         ? new ValidatedSpec(List.of())
         : cache.get(
             new Computation.Validation(
-                resource().withoutObservedState(), UnusedStorage.racks(observed())));
+                resource().asRequested().withoutObservedState(), UnusedStorage.racks(observed())));
   }
 
   /** Returns the replication factors that a node would start with from a ConfigMap. */
