@@ -12,7 +12,6 @@ import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -50,12 +49,6 @@ final class RolloutWalk {
 
   void run(List<ConfigChangeImpact> configuration) {
     capacity.ifPresent(cluster -> steps.addAll(new CapacityFacts(context, cluster).ofLimits()));
-    if (SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())) {
-      removals().forEach(this::remove);
-      changeRunningNodes(configuration);
-      restarts().forEach(this::restart);
-      return;
-    }
     changeRunningNodes(configuration);
     restarts().stream().filter(this::isOutdated).forEach(this::restart);
     List<String> hibernated = pods(PodImpact.Action.HIBERNATE);

@@ -37,6 +37,9 @@ public record ObservedPod(
     Optional<Duration> migrationHold,
     Optional<Instant> creationTime) {
 
+  /** Stands for the run of a dynamic change that a restart of the container does not undo. */
+  public static final String EVERY_RUN = "every";
+
   /**
    * What the pod was created from. The strings are compared with those of the desired revision; a
    * missing annotation is the empty string.
@@ -269,7 +272,7 @@ public record ObservedPod(
    * runs with the configuration file that the pod was created with.
    */
   public boolean hasLostSettings() {
-    return containers.dynamicConfigRunId().isPresent()
+    return containers.dynamicConfigRunId().filter(run -> !run.equals(EVERY_RUN)).isPresent()
         && !containers.dynamicConfigRunId().equals(containers.containerRunId());
   }
 

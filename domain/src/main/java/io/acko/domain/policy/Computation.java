@@ -3,6 +3,7 @@ package io.acko.domain.policy;
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ExpectedConfig;
+import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ConfigMapManifest;
@@ -19,6 +20,7 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * An expensive pure function together with all of its arguments, so that equal computations have
@@ -44,18 +46,21 @@ public sealed interface Computation<T> {
       Rack rack,
       List<String> existingPods,
       int quorum,
+      SortedMap<String, Integer> deferredFactors,
       Optional<VolumeInitMarker> mark,
       JsonObject statusBackup,
       JsonObject startupFiles)
       implements Computation<Manifest> {
     public ConfigMap {
       existingPods = List.copyOf(existingPods);
+      deferredFactors = ImmutableSortedMap.copyOf(deferredFactors);
     }
 
     @Override
     public Manifest compute() {
       String conf =
           ServerConfig.of(owner.spec(), rack)
+              .withFactors(deferredFactors)
               .render(owner.names(), owner.spec(), existingPods, quorum);
       return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup, startupFiles);
     }

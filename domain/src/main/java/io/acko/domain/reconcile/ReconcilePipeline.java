@@ -34,7 +34,6 @@ import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
-import io.acko.domain.policy.rollout.SingleNodeScaleDownPolicy;
 import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
@@ -149,8 +148,6 @@ final class ReconcilePipeline {
     // A pod that cannot join would block a new replication factor and every disruption.
     plan.add(new SurplusPodPolicy(), FINALIZER, PDB, FENCE);
     expandVolumes(plan);
-    // The remaining node must keep both replicas' records until the other one has left.
-    plan.add(new SingleNodeScaleDownPolicy(), FINALIZER, PDB, FENCE);
     // Running nodes must have a new replication factor before any node starts with it.
     plan.add(new ReplicationFactorPolicy(), PDB, FENCE);
     plan.add(new EvictionCutoffPolicy());

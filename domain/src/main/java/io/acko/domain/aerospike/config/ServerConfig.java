@@ -27,6 +27,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -82,6 +83,21 @@ public record ServerConfig(Optional<JsonObject> document) {
         .objects("namespaces")
         .map(namespace -> namespace.text("name").orElse(""))
         .toList();
+  }
+
+  /** Returns this configuration with other replication factors for some namespaces. */
+  public ServerConfig withFactors(Map<String, Integer> factors) {
+    if (factors.isEmpty() || document.isEmpty()) {
+      return this;
+    }
+    List<JsonObject> namespaces = new ArrayList<>();
+    for (JsonObject namespace : document.get().objects("namespaces").toList()) {
+      Integer factor = factors.get(namespace.text("name").orElse(""));
+      namespaces.add(
+          factor == null ? namespace : namespace.with("replication-factor", JsonValue.of(factor)));
+    }
+    return new ServerConfig(
+        Optional.of(document.get().with("namespaces", JsonArray.of(namespaces))));
   }
 
   /** Returns whether the server can have an admin port, as far as the image's tag tells. */

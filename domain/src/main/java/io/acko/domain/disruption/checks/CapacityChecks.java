@@ -9,12 +9,10 @@ import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
-import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -128,25 +126,8 @@ public final class CapacityChecks {
         && (hasFullNode || assessment.remedies().isEmpty());
   }
 
-  /** A new replication factor moves records before the first restart. */
-  private static boolean hasMigratedInThisChange(SafetyContext context) {
-    if (context.observed().status().milestones().restartStart().isPresent()) {
-      return true;
-    }
-    Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
-    return context.observed().resource().appliedSpec().stream()
-        .flatMap(applied -> ReplicationFactors.of(applied).byNamespace().entrySet().stream())
-        .anyMatch(
-            factor ->
-                !factor
-                    .getValue()
-                    .equals(desired.getOrDefault(factor.getKey(), factor.getValue())));
-  }
-
+  /** Every change of the members or of a replication factor ends in a new stable state. */
   private static boolean isRecounting(SafetyContext context) {
-    if (!hasMigratedInThisChange(context)) {
-      return false;
-    }
     long nsupSeconds =
         context.nodes().stream()
             .flatMap(node -> node.namespaces().known().stream())

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
@@ -82,7 +83,7 @@ public record EvictionChecks(SafetyContext context) {
   /** The PDB must close before the nodes have the factor of the spec, not a reconcile later. */
   private Optional<FailedSafetyCheck> comingSingleReplicas() {
     SortedMap<String, String> risks = new TreeMap<>();
-    ReplicationFactors.of(context.spec())
+    DeferredFactors.inEffect(context)
         .byNamespace()
         .forEach(
             (name, factor) -> {

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
@@ -84,7 +85,7 @@ final class NamespaceHealthChecks {
   static List<String> checkReplicationFactorUnchanged(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, Integer> namespace :
-        ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
+        DeferredFactors.inEffect(context).byNamespace().entrySet()) {
       if (NamespaceFacts.values(
               context, namespace.getKey(), ObservedNamespace::configuredReplicationFactor)
           .anyMatch(running -> !running.equals(namespace.getValue()))) {
@@ -256,16 +257,14 @@ final class NamespaceHealthChecks {
   static List<String> checkEnoughNodes(SafetyContext context) {
     int remaining =
         context.topology().pods().size() - context.targets().size() - context.ignored().size();
-    // In a scale-down to one node, the factor is lowered after the removal.
-    Map<String, Integer> desired =
-        remaining == 1 ? ReplicationFactors.of(context.spec()).byNamespace() : Map.of();
+    // A factor of 1 is set after the removal.
+    Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
     List<String> failures = new ArrayList<>();
     for (String name : NamespaceFacts.names(context)) {
       if (NamespacePresence.isInSpec(context, name)
+          && (remaining < 1 || desired.getOrDefault(name, 0) != 1)
           && NamespaceFacts.values(context, name, ObservedNamespace::configuredReplicationFactor)
-              .anyMatch(
-                  replicas ->
-                      Math.min(replicas, desired.getOrDefault(name, replicas)) > remaining)) {
+              .anyMatch(replicas -> replicas > remaining)) {
         failures.add(
             "namespace "
                 + name

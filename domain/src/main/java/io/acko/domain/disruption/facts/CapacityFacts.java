@@ -12,7 +12,6 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -172,7 +171,7 @@ public final class CapacityFacts {
   }
 
   private Map<String, Integer> desiredFactors() {
-    return ReplicationFactors.of(context.spec()).byNamespace();
+    return DeferredFactors.inEffect(context).byNamespace();
   }
 
   /** A limit that was raised by hand must not hold back a change that leaves the servers alone. */

@@ -4,9 +4,12 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.SupersededStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,12 +44,29 @@ public final class RestartDataLoss {
       return Optional.of("a PVC of the pod is being deleted");
     }
     // No spec counts as applied during a stall, so each further enlargement would be blocked.
-    return context.effect().endsStall()
-            || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            "the new pod may not find them: the pod runs neither the last applied nor the desired"
-                + " configuration, so its data files are unknown");
+    if (context.effect().endsStall()
+        || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<List<NamespaceStorage>> running =
+        context.pod(pod).flatMap(one -> SupersededStorage.of(context.observed(), one));
+    if (running.isEmpty()) {
+      return Optional.of(
+          "the new pod may not find them: the pod runs a configuration that is not recorded, so its data files are unknown");
+    }
+    Rack rack = resource.rack(context.pod(pod).orElseThrow().rack());
+    List<NamespaceStorage> desired = NamespaceStorage.of(resource.spec(), rack, resource.names());
+    return named(running.get(), namespace)
+        .flatMap(
+            old ->
+                named(desired, namespace)
+                    .map(old::lossOnChangeTo)
+                    .orElse(Optional.of("was removed from the spec")))
+        .map(cause -> "the namespace " + cause);
+  }
+
+  private static Optional<NamespaceStorage> named(List<NamespaceStorage> all, String namespace) {
+    return all.stream().filter(one -> one.name().equals(namespace)).findFirst();
   }
 
   /** Returns why a planned restart from the applied spec to the desired one loses the data. */

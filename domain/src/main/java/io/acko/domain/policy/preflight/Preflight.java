@@ -96,7 +96,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
   }
 
   private static boolean isDynamic(ObservedCluster observed, Rack rack) {
-    if (!observed.spec().enableDynamicConfigUpdate()) {
+    if (!ConfigUpdate.mayAvoidRestart(observed.spec())) {
       return false;
     }
     ClusterResource resource = observed.resource();

@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -15,6 +16,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.InitializedPods;
+import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.state.topology.MinClusterSize;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,6 +39,7 @@ final class ConfigMapSteps {
     ClusterResource owner = context.resource().withoutObservedState();
     List<String> existingPods = existingPods(context);
     int quorum = MinClusterSize.of(context.observed());
+    SortedMap<String, Integer> deferredFactors = DeferredFactors.of(context.safety());
     JsonObject backup =
         StatusBackup.annotations(context.observed(), context.operatorState().operation());
     JsonObject refillDue =
@@ -59,8 +63,9 @@ final class ConfigMapSteps {
               rack,
               existingPods,
               quorum,
+              deferredFactors,
               mark,
-              backup,
+              backup.overlaidBy(SupersededStorage.annotations(context.observed(), rack)),
               startupFiles(context.observed(), rack.id(), mark)
                   .overlaidBy(refillDue)
                   .overlaidBy(members)

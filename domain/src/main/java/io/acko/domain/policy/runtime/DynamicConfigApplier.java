@@ -4,6 +4,7 @@ import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -141,9 +142,16 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
                 new WriteStep.RecordConfigHash(
                     target.pod().name(),
                     target.configHash(),
-                    target.pod().containers().containerRunId().orElseThrow(),
+                    runId(target),
                     WritePrecondition.of(target.pod())))
         .toList();
+  }
+
+  /** A container that restarts takes the replication factor, and only that, from the ConfigMap. */
+  private static String runId(Target target) {
+    ObservedPod.Containers containers = target.pod().containers();
+    String earlier = containers.dynamicConfigRunId().orElse(ObservedPod.EVERY_RUN);
+    return target.settings().isEmpty() ? earlier : containers.containerRunId().orElseThrow();
   }
 
   private SortedMap<String, SortedMap<String, String>> readings() {

@@ -3,6 +3,7 @@ package io.acko.domain.policy.runtime;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.StalledMigrations;
@@ -17,7 +18,6 @@ import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
@@ -48,7 +48,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     ReplicationFactorComparison servers =
-        new ReplicationFactorComparison(context, ReplicationFactors.of(context.spec()));
+        new ReplicationFactorComparison(context, DeferredFactors.inEffect(context.safety()));
     List<String> unknown = servers.unknown();
     List<AerospikeEndpoint> others = servers.outdatedNodes();
     boolean changes = servers.configMapsDiffer();

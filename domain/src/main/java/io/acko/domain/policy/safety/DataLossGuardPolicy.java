@@ -2,7 +2,6 @@ package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride;
-import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.policy.PolicyResult;
@@ -21,8 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * during hibernation or with one replica, reverts larger or added files that a pod may use, or
- * lowers its replication factor to 1 during a scale-down.
+ * during hibernation or with one replica, or reverts larger or added files that a pod may use.
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it, and nodes that resume together have no replica
@@ -37,11 +35,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
       "has replication factor 1, and a pod that restarts with the new storage settings would not "
           + "find its records. Revert them until the cluster is Ready with two replicas";
 
-  private static final String SINGLE_REPLICA =
-      "would have replication factor 1 during a scale-down, so each removed pod "
-          + "would take its records with it. Keep the replication factor at 2 or more"
-          + " until the cluster is Ready with two pods";
-
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
@@ -51,7 +44,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .or(() -> unlessOverridden(context, moved(context), MOVED))
         .or(() -> unlessOverridden(context, movedFromConfigMaps(context), MOVED))
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
-        .or(() -> unlessOverridden(context, reducedToOneReplica(context), SINGLE_REPLICA))
         .or(() -> reverted(context))
         .orElseGet(PolicyResult.InSync::new);
   }
@@ -80,17 +72,6 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     return files(context)
         .flatMap(file -> file.namespaces().stream())
         .filter(name -> !desired.contains(name) && mayHaveRecords(context, name));
-  }
-
-  /** The safety checks would catch this too, but only after the second replicas are gone. */
-  private static Stream<String> reducedToOneReplica(ReconcileContext context) {
-    return context.topology().statefulSets().stream()
-                .allMatch(set -> set.replicasIncludingHibernated() <= set.target())
-            || SingleNodeScaleDown.isRequested(context.observed(), context.operatorState())
-        ? Stream.empty()
-        : files(context)
-            .flatMap(ReplicationFactors.of(context.spec())::reducedToOneFrom)
-            .filter(name -> mayHaveRecords(context, name));
   }
 
   private static Stream<ReplicationFactors> files(ReconcileContext context) {

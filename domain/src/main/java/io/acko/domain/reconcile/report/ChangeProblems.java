@@ -9,14 +9,12 @@ import io.acko.domain.disruption.checks.LostPodChecks;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.disruption.facts.SingleNodeScaleDown;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -47,7 +45,7 @@ final class ChangeProblems {
         .or(
             () ->
                 started.isPresent()
-                    ? restartFailure(input, started.get()).map(one -> withActionOfWait(input, one))
+                    ? restartFailure(input, started.get())
                     : input
                         .firstWait()
                         .filter(wait -> wait.condition() == ConditionType.DISRUPTION_BLOCKED));
@@ -188,14 +186,5 @@ final class ChangeProblems {
           case CONSECUTIVE_FAILURES -> Reason.CONSECUTIVE_FAILURES;
         };
     return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
-  }
-
-  /** A scale-down to one node holds back a corrected spec, so the advice is that of its wait. */
-  private static Problem withActionOfWait(StatusInput input, Problem failure) {
-    Problem wait = input.firstWait().orElse(failure);
-    boolean holdsBackSpec =
-        SingleNodeScaleDown.isRequested(input.observed(), input.operatorState())
-            && wait.subjects().stream().anyMatch(RackTopology.of(input.observed())::isSurplus);
-    return holdsBackSpec ? failure.withAction(wait.action()) : failure;
   }
 }

@@ -55,7 +55,24 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   private static ConfigUpdate of(ClusterSpec desired, ConfigChangeSet change) {
-    return new ConfigUpdate(change, desired.enableDynamicConfigUpdate() && isDynamic(change));
+    boolean isAllowed = desired.enableDynamicConfigUpdate() || onlyLowersFactorsToOne(change);
+    return new ConfigUpdate(change, isAllowed && isDynamic(change));
+  }
+
+  /**
+   * Running nodes get a new factor in any case, and a restart with one replica can lose updates.
+   */
+  private static boolean onlyLowersFactorsToOne(ConfigChangeSet change) {
+    return !change.changes().isEmpty()
+        && change.changes().stream()
+            .allMatch(
+                one -> ReplicationFactors.isFactor(one) && one.after().equals(Optional.of("1")));
+  }
+
+  /** Returns false if no update to this spec can avoid a restart, without comparing any files. */
+  public static boolean mayAvoidRestart(ClusterSpec desired) {
+    return desired.enableDynamicConfigUpdate()
+        || ReplicationFactors.of(desired).byNamespace().containsValue(1);
   }
 
   /** Returns whether every difference can be set on a running node and read back. */

@@ -113,7 +113,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** Returns the outdated pods that get their whole change without a restart. */
   public static List<String> podsWithoutRestart(ObservedCluster observed) {
-    if (!observed.spec().enableDynamicConfigUpdate()) {
+    if (!ConfigUpdate.mayAvoidRestart(observed.spec())) {
       return List.of();
     }
     return of(observed).stream()
@@ -221,6 +221,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       ObservedCluster observed, ConfigUpdate update, boolean whole) {
     List<ParameterChange> changes =
         update.change().changes().stream()
+            // ReplicationFactorPolicy decides when a factor is set.
+            .filter(one -> !ReplicationFactors.isFactor(one))
             .filter(
                 one ->
                     whole

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Replication factors by namespace, taken from a spec, a ConfigMap or a running node. */
 public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
@@ -96,11 +96,9 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
     return byNamespace.keySet();
   }
 
-  /** Returns the namespaces that have factor 1 here and a higher one in {@code others}. */
-  public Stream<String> reducedToOneFrom(ReplicationFactors others) {
-    return byNamespace.entrySet().stream()
-        .filter(one -> one.getValue() == 1 && others.byNamespace.getOrDefault(one.getKey(), 1) > 1)
-        .map(Map.Entry::getKey);
+  /** Returns whether a change is that of a replication factor. */
+  static boolean isFactor(ParameterChange change) {
+    return change.path().endsWith(" " + NAME);
   }
 
   /** Returns whether a namespace that both contain has different factors. */

@@ -63,15 +63,6 @@ public record MetadataStorage(
 
   /** Returns whether a pod writes its metadata there. One with an older template may not. */
   public boolean isUsedBy(ObservedPod pod) {
-    return pod.revision().serverMounts().stream()
-        .filter(mount -> Volume.containsPath(mount.path().replaceAll("/+$", ""), directory))
-        .max(Comparator.comparingInt(mount -> mount.path().length()))
-        .map(
-            mount ->
-                new StorageLocation(
-                    location.medium(),
-                    mount.volume(),
-                    mount.subPath() + "/" + (directory + "/").substring(mount.path().length())))
-        .equals(Optional.of(location));
+    return location.isUsedBy(pod, directory);
   }
 }

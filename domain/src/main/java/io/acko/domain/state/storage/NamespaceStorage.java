@@ -90,8 +90,13 @@ public record NamespaceStorage(
   static List<NamespaceStorage> inConfigMap(ObservedCluster observed, int rack, Storage storage) {
     String text = observed.configMapEntry(rack, "aerospike.conf").orElse("");
     return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
-        ? conf.blocks("namespace").stream().map(block -> filesOf(block, storage)).toList()
+        ? in(conf, storage)
         : List.of();
+  }
+
+  /** Returns only the files and their size of each namespace in a configuration file. */
+  static List<NamespaceStorage> in(ConfFile conf, Storage storage) {
+    return conf.blocks("namespace").stream().map(block -> filesOf(block, storage)).toList();
   }
 
   private static NamespaceStorage filesOf(ConfBlock namespace, Storage storage) {

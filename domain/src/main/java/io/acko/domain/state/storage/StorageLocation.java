@@ -1,10 +1,13 @@
 package io.acko.domain.state.storage;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeMount;
 import io.acko.domain.spec.VolumeSource;
+import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * Where a file, device or directory of the server is stored, wherever its volume is mounted.
@@ -58,6 +61,20 @@ public record StorageLocation(Medium medium, String volume, String path) {
   /** Returns the directory that contains this location. */
   public StorageLocation parent() {
     return new StorageLocation(medium, volume, path.replaceFirst("/[^/]*$", ""));
+  }
+
+  /** Returns whether a path in a pod's server container leads to this location. */
+  boolean isUsedBy(ObservedPod pod, String containerPath) {
+    return pod.revision().serverMounts().stream()
+        .filter(mount -> Volume.containsPath(mount.path().replaceAll("/+$", ""), containerPath))
+        .max(Comparator.comparingInt(mount -> mount.path().length()))
+        .map(
+            mount ->
+                new StorageLocation(
+                    medium,
+                    mount.volume(),
+                    mount.subPath() + "/" + (containerPath + "/").substring(mount.path().length())))
+        .equals(Optional.of(this));
   }
 
   public boolean isOnPvc() {

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.oracle.ApiBudgetOracle;
 import io.acko.adapters.simulation.oracle.AvailabilityOracle;
 import io.acko.adapters.simulation.oracle.BreakerExitOracle;
 import io.acko.adapters.simulation.oracle.ConfirmationOracle;
+import io.acko.adapters.simulation.oracle.ConsentOracle;
 import io.acko.adapters.simulation.oracle.ConvergenceOracle;
 import io.acko.adapters.simulation.oracle.DataAtRiskOracle;
 import io.acko.adapters.simulation.oracle.DelayedWriteDetector;
@@ -118,6 +119,7 @@ final class OracleSet {
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
+        new ConsentOracle(engine, store, env.aerospike(), violations),
         new VolumeSizeOracle(store, env.aerospike(), violations),
         new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));

@@ -118,9 +118,8 @@ final class StatusFollower {
   }
 
   /**
-   * Takes the decisions that a scale-down can need: to repeat it after records really were lost, to
-   * give up a second pod that cannot start, and to revert it so that the first pod gets a corrected
-   * spec.
+   * Takes the decisions that a scale-down can need: to repeat it after records really were lost,
+   * and to give up a second pod that cannot start.
    */
   void decideScaleDowns(BooleanSupplier lostRecords) {
     String reason = blocked().map(Condition::reason).orElse("");
@@ -135,9 +134,6 @@ final class StatusFollower {
         && reason.equals(previous)
         && env.user().spec().size() == 1) {
       follow(blocked().orElseThrow().message());
-    } else if (reason.equals(previous) && isAdvised("return to size 2")) {
-      env.user().spec().size(2);
-      env.user().applySpec();
     }
     previous = reason;
     env.engine().after(READ_INTERVAL, () -> decideScaleDowns(lostRecords));
@@ -185,11 +181,5 @@ final class StatusFollower {
 
   private static Optional<String> find(Pattern pattern, String text) {
     return pattern.matcher(text).results().findFirst().map(match -> match.group(1));
-  }
-
-  private boolean isAdvised(String action) {
-    return env.user().cluster().stream()
-        .flatMap(cluster -> cluster.clusterStatus().problems().stream())
-        .anyMatch(problem -> problem.action().contains(action));
   }
 }

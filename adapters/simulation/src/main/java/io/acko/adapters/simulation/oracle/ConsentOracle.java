@@ -1,0 +1,289 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
+import io.acko.adapters.simulation.aerospike.conf.ConfNumbers;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Condition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the status asks for consent to a loss of data only if going on would lose or endanger
+ * records, or if the servers cannot tell. It judges by the servers, their volumes and the JSON of
+ * the spec, and shares no code with the operator's checks.
+ */
+public final class ConsentOracle implements Oracle, MeshListener {
+  private static final Pattern REQUEST =
+      Pattern.compile("to accept the data loss.*?allow-data-loss=([\\w,$-]+)@");
+
+  /** Longer than the status may lag behind the servers, and shorter than their recount. */
+  private static final Duration TOLERANCE = Duration.ofSeconds(45);
+
+  /** The operator may expect an eviction this close to its threshold, in percentage points. */
+  private static final int MARGIN = 5;
+
+  private final SimulationEngine engine;
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
+  private final OracleViolations violations;
+  private final Map<String, Instant> needlessSince = new TreeMap<>();
+  private boolean wasFull;
+
+  public ConsentOracle(
+      SimulationEngine engine,
+      ObjectStore store,
+      SimulatedAerospike aerospike,
+      OracleViolations violations) {
+    this.engine = engine;
+    this.store = store;
+    this.aerospike = aerospike;
+    this.violations = violations;
+  }
+
+  @Override
+  public void full(Server server, StorageUsage usage) {
+    wasFull = true;
+  }
+
+  /** An operator that does not run, or cannot write, cannot withdraw its request. */
+  @Override
+  public void onCrash() {
+    needlessSince.clear();
+  }
+
+  @Override
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (response instanceof IoResponse.NodesRead(var nodes)) {
+      boolean allAnswered = nodes.values().stream().allMatch(node -> node.known().isPresent());
+      store.get(ObjectKey.of(key)).ifPresent(cluster -> judge(cluster, allAnswered));
+    } else if (call instanceof IoRequest.UpdateStatus
+        && !(response instanceof IoResponse.Executed(StepOutcome.Done _))) {
+      needlessSince.clear();
+    }
+  }
+
+  private void judge(StoredObject cluster, boolean allAnswered) {
+    Map<String, String> needless = new TreeMap<>();
+    if (allAnswered && cluster.clusterStatus().observedGeneration() == cluster.generation()) {
+      needless.putAll(requests(cluster));
+      needless.keySet().removeIf(namespace -> isJustified(cluster, namespace));
+    }
+    needlessSince.keySet().retainAll(needless.keySet());
+    needless.forEach(
+        (namespace, message) -> {
+          Instant since = needlessSince.computeIfAbsent(namespace, _ -> engine.now());
+          if (engine.now().isAfter(since.plus(TOLERANCE))) {
+            violations.report(
+                this, "consent is requested although no record is at risk: " + message);
+          }
+        });
+  }
+
+  /** Returns the message that asks for consent, by namespace. */
+  private static Map<String, String> requests(StoredObject cluster) {
+    Map<String, String> requests = new TreeMap<>();
+    // The command repeats the namespaces that the user has already accepted.
+    List<String> accepted =
+        List.of(cluster.annotation(DataLossOverride.ANNOTATION).orElse("").split("[,@]", -1));
+    for (Condition condition : cluster.clusterStatus().conditionList()) {
+      Matcher request = REQUEST.matcher(condition.message());
+      if (request.find()) {
+        List<String> names = List.of(request.group(1).split(",", -1));
+        names.stream()
+            .filter(name -> !accepted.contains(name) || accepted.containsAll(names))
+            .forEach(name -> requests.put(name, condition.message()));
+      }
+    }
+    return requests;
+  }
+
+  private boolean isJustified(StoredObject cluster, String namespace) {
+    List<StoredObject> pods =
+        store.list(Kinds.POD).stream()
+            .filter(pod -> pod.label(ObjectNames.RACK_LABEL).isPresent() && !pod.isPreflightPod())
+            .toList();
+    if (!formOneCluster(pods)) {
+      return true;
+    }
+    List<NodeNamespace> copies = new ArrayList<>();
+    for (StoredObject pod : pods) {
+      Server server = aerospike.server(pod.key()).orElseThrow();
+      Optional<NodeNamespace> data = server.nodeNamespace(namespace);
+      if (data.isEmpty()) {
+        continue;
+      }
+      copies.add(data.get());
+      JsonObject desired = desired(cluster, pod, namespace);
+      if (losesCopy(cluster, pod, server, namespace, desired)
+          || mayEvict(server, data.get(), desired, pods.size())) {
+        return true;
+      }
+    }
+    return lacksSecondCopies(copies, pods.size());
+  }
+
+  private boolean formOneCluster(List<StoredObject> pods) {
+    int replicas = store.list(Kinds.STATEFUL_SET).stream().mapToInt(StoredObject::replicas).sum();
+    return !pods.isEmpty()
+        && pods.size() == replicas
+        && pods.stream()
+            .allMatch(
+                pod ->
+                    !pod.terminating()
+                        && aerospike
+                            .server(pod.key())
+                            .filter(server -> server.isStableMemberOf(replicas))
+                            .isPresent());
+  }
+
+  /** Returns the namespace as the spec has it for a pod; empty if it is removed. */
+  private static JsonObject desired(StoredObject cluster, StoredObject pod, String namespace) {
+    JsonObject config =
+        cluster
+            .spec()
+            .objects("rackConfig", "racks")
+            .filter(rack -> rack.text("id").equals(pod.label(ObjectNames.RACK_LABEL)))
+            .map(rack -> rack.map("aerospikeConfig"))
+            .filter(own -> own.has("namespaces"))
+            .findFirst()
+            .orElse(cluster.spec().map("aerospikeConfig"));
+    return config
+        .objects("namespaces")
+        .filter(one -> one.has("name", namespace))
+        .findFirst()
+        .orElse(JsonObject.EMPTY);
+  }
+
+  /** Returns whether the pod's records are lost, and no other pod can keep them. */
+  private boolean losesCopy(
+      StoredObject cluster, StoredObject pod, Server server, String namespace, JsonObject desired) {
+    if (desired.isEmpty()) {
+      return true;
+    }
+    ConfBlock running =
+        server.startParameters().conf().namespaces().stream()
+            .filter(block -> block.name().equals(namespace))
+            .findFirst()
+            .orElseThrow()
+            .block("storage-engine");
+    JsonObject next = desired.map("storage-engine");
+    List<String> files =
+        Stream.concat(running.values("file").stream(), running.values("device").stream()).toList();
+    List<String> nextFiles =
+        Stream.of("file", "files", "device", "devices")
+            .flatMap(key -> Stream.concat(next.text(key).stream(), next.list(key).texts().stream()))
+            .toList();
+    // A pod that is recreated for any reason starts with these settings, so all pods can at once.
+    if (!nextFiles.containsAll(files)
+        || (!files.isEmpty() && number(next, "filesize") < running.number("filesize", 0))) {
+      return true;
+    }
+    boolean stopsAllCopies =
+        server.clusterView().size() == 1 || cluster.spec().map("lifecycle").isTrue("hibernated");
+    boolean returnsWithRecords =
+        !files.isEmpty()
+            && !next.isTrue("cold-start-empty")
+            && !cluster.spec().map("storage").isTrue("deleteLocalStorageOnRestart")
+            && files.stream().allMatch(file -> isOnLastingPvc(pod, server, file));
+    return stopsAllCopies && !returnsWithRecords;
+  }
+
+  private boolean isOnLastingPvc(StoredObject pod, Server server, String file) {
+    String volume = server.startParameters().mounts().volume(file);
+    return pod.pvcNames().stream()
+        .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
+        .anyMatch(pvc -> !pvc.terminating() && (volume + "/").startsWith(pvc.uid().text() + "/"));
+  }
+
+  /** Assumes the fullest case: one pod is away, with the lower of the old and the new limits. */
+  private boolean mayEvict(Server server, NodeNamespace data, JsonObject desired, int pods) {
+    String namespace = data.namespace();
+    if (server.evictionCutoff(namespace) > 0) {
+      return true;
+    }
+    JsonObject next = desired.map("storage-engine");
+    long replicas =
+        Math.max(
+            server.setting(namespace, "replication-factor"), number(desired, "replication-factor"));
+    double growth =
+        (double) replicas
+            / server.setting(namespace, "replication-factor")
+            * pods
+            / Math.max(1, pods - 1);
+    double records = growth * (data.objects().all() + data.bulk().dead());
+    long size =
+        server.setting(namespace, "storage-engine.filesize")
+            + server.setting(namespace, "storage-engine.data-size");
+    long nextSize = number(next, "filesize") + number(next, "data-size");
+    double total =
+        StorageUsage.of(server, data).total()
+            * (nextSize > 0 && nextSize < size ? (double) nextSize / size : 1);
+    long budget =
+        lowerLimit(
+            server.setting(namespace, "indexes-memory-budget"),
+            number(desired, "indexes-memory-budget"));
+    return reaches(
+            records * server.recordBytes() / total,
+            lowerLimit(
+                server.setting(namespace, "storage-engine.evict-used-pct"),
+                number(next, "evict-used-pct")))
+        || (budget > 0
+            && reaches(
+                records * StorageUsage.INDEX_ENTRY_BYTES / budget,
+                lowerLimit(
+                    server.setting(namespace, "evict-indexes-memory-pct"),
+                    number(desired, "evict-indexes-memory-pct"))));
+  }
+
+  private static boolean reaches(double share, long threshold) {
+    return threshold > 0 && 100 * share + MARGIN >= threshold;
+  }
+
+  /** A limit of 0 is disabled. */
+  private static long lowerLimit(long one, long other) {
+    return one == 0 || other == 0 ? one + other : Math.min(one, other);
+  }
+
+  /** With one replica on several nodes, a pod that is away loses the updates of its records. */
+  private boolean lacksSecondCopies(List<NodeNamespace> copies, int pods) {
+    if (pods == 1) {
+      return false;
+    }
+    return wasFull
+        || copies.size() < pods
+        || copies.stream()
+            .anyMatch(data -> data.node().setting(data.namespace(), "replication-factor") == 1)
+        || copies.stream()
+                .mapToLong(data -> data.objects().replica() - data.objects().master())
+                .sum()
+            < 0;
+  }
+
+  private static long number(JsonObject section, String name) {
+    return section.text(name).flatMap(ConfNumbers::size).map(Number::longValue).orElse(0L);
+  }
+}

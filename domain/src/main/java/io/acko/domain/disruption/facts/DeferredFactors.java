@@ -1,0 +1,117 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Defers a reduction of the replication factor to 1 until the rest of the spec is applied. A
+ * restart or a removal loses nothing while there is a second replica (ADR 0024).
+ */
+public final class DeferredFactors {
+  private DeferredFactors() {}
+
+  /** Returns the factors that the nodes should run now. */
+  public static ReplicationFactors inEffect(SafetyContext context) {
+    SortedMap<String, Integer> factors =
+        new TreeMap<>(ReplicationFactors.of(context.spec()).byNamespace());
+    factors.putAll(of(context));
+    return new ReplicationFactors(factors);
+  }
+
+  /** Returns the namespaces that keep their present factor for now, each with that factor. */
+  public static SortedMap<String, Integer> of(SafetyContext context) {
+    SortedMap<String, Integer> kept = new TreeMap<>();
+    for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
+      String name = desired.getKey();
+      // A cache may need the room of its second replicas for the change. A single pod gains none.
+      boolean isExpendable = context.spec().size() > 1 && context.dataLossOverride().covers(name);
+      int present = desired.getValue() == 1 && !isExpendable ? presentFactor(context, name) : 1;
+      if (present > 1) {
+        kept.put(name, present);
+      }
+    }
+    return kept.isEmpty() || hasPodsToStop(context) ? kept : Collections.emptySortedMap();
+  }
+
+  /** The lowest factor counts, so that a reduction that has begun is finished. */
+  private static int presentFactor(SafetyContext context, String name) {
+    ObservedCluster observed = context.observed();
+    List<Integer> factors = new ArrayList<>();
+    for (AerospikeEndpoint server : observed.servers()) {
+      observed
+          .node(server.pod())
+          .flatMap(ReplicationFactors::of)
+          .known()
+          .map(running -> running.byNamespace().get(name))
+          .ifPresent(factors::add);
+    }
+    if (factors.contains(1)) {
+      return 1;
+    }
+    for (RackStatefulSet set : context.topology().statefulSets()) {
+      observed
+          .object(observed.names().configMap(set.id()))
+          .map(file -> ReplicationFactors.inFile(file.body().map("data")).byNamespace().get(name))
+          .ifPresent(factors::add);
+    }
+    if (!factors.isEmpty()) {
+      return Collections.min(factors);
+    }
+    return observed
+        .resource()
+        .appliedSpec()
+        .map(applied -> ReplicationFactors.of(applied).byNamespace().get(name))
+        .orElse(1);
+  }
+
+  private static boolean hasPodsToStop(SafetyContext context) {
+    RackTopology topology = context.topology();
+    boolean isRestarting = context.operatorState().journal().current().isPresent();
+    boolean hasLeavingPod =
+        context.observed().pods().stream().anyMatch(pod -> !topology.pods().contains(pod.name()));
+    return isRestarting
+        || hasLeavingPod
+        || topology.statefulSets().stream()
+            .anyMatch(
+                set ->
+                    set.replicasIncludingHibernated() > set.target()
+                        || needsRestart(context.observed(), set));
+  }
+
+  /** Compares with the spec, which the StatefulSet may not have yet. */
+  private static boolean needsRestart(ObservedCluster observed, RackStatefulSet set) {
+    if (set.rack().isEmpty()) {
+      return false;
+    }
+    Rack rack = set.rack().get();
+    DesiredRevision desired = DesiredRevision.of(observed.resource(), rack, set.object());
+    List<ObservedPod> outdated =
+        observed.pods().stream()
+            .filter(pod -> pod.rack() == rack.id() && desired.restartReason(pod).isPresent())
+            .toList();
+    Map<String, ConfigUpdate> updates =
+        ConfigUpdate.of(observed.resource(), observed.spec(), rack, outdated);
+    for (ObservedPod pod : outdated) {
+      ConfigUpdate update = updates.get(pod.name());
+      boolean isReconfigurable =
+          pod.isServerReady() && !pod.hasLostSettings() && desired.hasPodSpecOf(pod);
+      if (!isReconfigurable || update == null || !update.avoidsRestart()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
