@@ -97,6 +97,19 @@ class SmallClusterTest {
   }
 
   @Test
+  void singleNodeIsJudgedByTheFilesOfASupersededConfiguration() {
+    ClusterSpec applied = onPvc(1, 1);
+    ClusterSpec moved = edited(applied, "test.dat", "other.dat");
+    TestCluster cluster = running(moved);
+    cluster.reconcile();
+    cluster.status(cluster.status().withAppliedSpec(applied.document()));
+
+    cluster.withSpec(applied);
+
+    assertThat(blockers(cluster, RESTART)).contains("no longer uses /other.dat");
+  }
+
+  @Test
   void singleNodeWaitsIfItsDataFilesAreUnknownAfterLostStatus() {
     TestCluster cluster =
         TestCluster.stable(onPvc(1, 1)).withSpec(edited(onPvc(1, 1), "test.dat", "other.dat"));

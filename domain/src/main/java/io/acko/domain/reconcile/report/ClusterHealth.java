@@ -2,17 +2,20 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -42,7 +45,7 @@ import java.util.stream.Collectors;
  *     generation, so its revision is not reliable
  * @param surplus the number of pods to remove
  * @param removedRackResources leftover objects of removed racks
- * @param configPending pods that do not have the desired configuration hash
+ * @param configPending pods that do not have the desired configuration
  * @param size the cluster size, if the Aerospike nodes of all ready or joining pods agree on it
  * @param membershipProblem why the Aerospike nodes do not form one cluster; empty if they do
  * @param migrations the total of partitions left to migrate; empty unless the Aerospike nodes of
@@ -84,7 +87,7 @@ record ClusterHealth(
         NamespaceStatusCalculator.of(observed, observed.status().namespaces());
     boolean changesConfig =
         observed.storedState().dynamicConfig().isPresent()
-            || !configPending(observed, observed.spec()).isEmpty();
+            || !configPending(observed, observed.spec(), cache).isEmpty();
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
@@ -95,7 +98,7 @@ record ClusterHealth(
         revisions.unobserved().stream().findFirst(),
         surplus(observed),
         removedRackResources(observed),
-        configPending(observed, requested),
+        configPending(observed, requested, cache),
         all ? agreedSize(nodes) : Optional.empty(),
         membershipProblem(observed, serving, nodes),
         all ? migrations(nodes) : Optional.empty(),
@@ -141,10 +144,20 @@ record ClusterHealth(
         .toList();
   }
 
-  private static List<String> configPending(ObservedCluster observed, ClusterSpec spec) {
+  private static List<String> configPending(
+      ObservedCluster observed, ClusterSpec spec, ComputationCache cache) {
     Map<Integer, String> hashes = new TreeMap<>();
     for (Rack rack : spec.racks()) {
-      hashes.put(rack.id(), ServerConfig.of(spec, rack).hash());
+      JsonObject files =
+          observed
+              .object(observed.names().configMap(rack.id()))
+              .map(map -> map.body().map("data"))
+              .orElse(JsonObject.EMPTY);
+      // While a factor is deferred, a pod has the hash of the spec but not all of its values.
+      if (!ReplicationFactors.of(spec)
+          .differFrom(cache.get(new Computation.FactorsInFile(files)))) {
+        hashes.put(rack.id(), ServerConfig.of(spec, rack).hash());
+      }
     }
     return observed.pods().stream()
         .filter(

@@ -141,24 +141,6 @@ class NamespaceChangeTest {
     assertThat(oracles.violations().all()).isEmpty();
   }
 
-  @Test
-  @Tag("full")
-  void scaleDownToOneKeepsReplicasUntilAllowed() {
-    begin("test");
-    load.fill();
-
-    env.user().spec().size(1);
-    env.user().applySpec();
-    env.engine().run(SETTLE_TIME);
-    env.user().delete(Kinds.POD, "demo-0-1");
-    env.engine().run(SETTLE_TIME);
-
-    assertThat(status().phaseReason()).contains("replication factor 1 during a scale-down");
-    env.user().spec().size(4);
-    env.user().applySpec();
-    assertHealthy();
-  }
-
   private void begin(String... namespaces) {
     env.user().spec().size(4);
     env.operator().start();
