@@ -104,9 +104,9 @@ class SmallClusterTest {
     cluster.reconcile();
     cluster.status(cluster.status().withAppliedSpec(applied.document()));
 
-    cluster.withSpec(applied);
+    cluster.withUnappliedSpec(applied).reconcile();
 
-    assertThat(blockers(cluster, RESTART)).contains("no longer uses /other.dat");
+assertThat(blockers(cluster, RESTART)).contains("no longer uses /other.dat");
   }
 
   @Test

@@ -37,7 +37,7 @@ class ConsentTest {
       new SimulationEnvironment(new Seed(5), 300, MeshSettings.loaded());
   private final OracleSet oracles = new OracleSet(env);
   private final ClientLoad load = new ClientLoad(env);
-  private final SpecBuilder spec = env.user().spec();
+  private final SpecBuilder spec = env.user().spec().dynamicConfig(false);
 
   @ParameterizedTest(name = "the server has started: {0}")
   @ValueSource(booleans = {false, true})
@@ -57,7 +57,8 @@ class ConsentTest {
                                 && (!hasStarted || env.aerospike().server(pod.key()).isPresent())),
             SETTLE_TIME);
 
-    spec.protoFdMax(13_000);
+    assertThat(pods()).isNotEmpty().isNotEqualTo(before);
+spec.protoFdMax(13_000);
     env.user().applySpec();
 
     assertCompleted();
@@ -81,16 +82,12 @@ class ConsentTest {
   void scaleDownToOnePodAppliesTheFixForAFailingPod() {
     spec.size(2).pvcs(true);
     begin();
-    env.kubernetes()
-        .setPodBehavior(
-            PodBehavior.readyIf(
-                pod -> pod.isPreflightPod() || !pod.spec().toString().contains(IMAGE)));
-    spec.image(IMAGE);
-    env.user().applySpec();
+    spec.preflight(false).unschedulable(true);
+env.user().applySpec();
     env.engine().run(SETTLE_TIME);
     assertThat(status().phase()).isNotEqualTo(Optional.of(ClusterPhase.COMPLETED));
 
-    spec.size(1).image("aerospike:ce-8.1.2.1");
+    spec.size(1).unschedulable(false).image(IMAGE);
     env.user().applySpec();
 
     assertCompleted();
@@ -105,7 +102,7 @@ class ConsentTest {
     spec.replicationFactor(1);
     env.user().applySpec();
     assertCompleted();
-    env.aerospike().kill(env.user().pods().getFirst().key());
+    env.kubernetes().crash(env.user().pods().getFirst().key());
     env.engine().run(SETTLE_TIME);
 
     assertThat(status().phase()).as(status().phaseReason()).contains(ClusterPhase.COMPLETED);
