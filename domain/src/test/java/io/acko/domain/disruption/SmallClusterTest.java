@@ -11,6 +11,7 @@ import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.ClusterPvcs;
@@ -101,12 +102,13 @@ class SmallClusterTest {
     ClusterSpec applied = onPvc(1, 1);
     ClusterSpec moved = edited(applied, "test.dat", "other.dat");
     TestCluster cluster = running(moved);
+    cluster.pod(POD).mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));
     cluster.reconcile();
     cluster.status(cluster.status().withAppliedSpec(applied.document()));
 
     cluster.withUnappliedSpec(applied).reconcile();
 
-assertThat(blockers(cluster, RESTART)).contains("no longer uses /other.dat");
+    assertThat(blockers(cluster, RESTART)).contains("no longer uses /other.dat");
   }
 
   @Test

@@ -221,12 +221,11 @@ class HistoryScenarioTest {
     Consumer<SpecBuilder> harmless = spec -> spec.protoFdMax(15_001);
     Consumer<SpecBuilder> largerFiles = spec -> spec.extraBytes(HALF_GIB);
     Consumer<SpecBuilder> newRack = spec -> spec.size(6).racks(2).rackWithOwnFiles(2);
-    
+
     Consumer<SpecBuilder> moreReplicas = spec -> spec.replicationFactor(3);
     return Stream.of(
         argumentSet("revert of larger files", largerFiles, harmless),
         argumentSet("revert of a rack with its own files", newRack, harmless),
-        
         argumentSet("more replicas", harmless, moreReplicas));
   }
 
