@@ -5,13 +5,12 @@ import io.acko.domain.admission.rules.ValidationInput;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The findings of all validation rules for the spec of a cluster.
@@ -29,8 +28,17 @@ public record ValidatedSpec(
     this(findings, List.of());
   }
 
-  /** Validates the spec, both on its own and as an update of the specs in the status. */
+  /** Validates the spec of a cluster in which every rack may hold data. */
   public static ValidatedSpec of(ClusterResource resource) {
+    return of(resource, Set.of());
+  }
+
+  /**
+   * Validates the spec, both on its own and as an update of the specs in the status.
+   *
+   * @param unusedRacks the IDs of the racks whose storage no server has used
+   */
+  public static ValidatedSpec of(ClusterResource resource, Set<Integer> unusedRacks) {
     Optional<ValidationFinding> tooLarge = SpecLimits.violation(resource.rawSpec());
     if (tooLarge.isPresent()) {
       return new ValidatedSpec(List.of(tooLarge.get()));
@@ -43,7 +51,7 @@ public record ValidatedSpec(
     // The last valid spec may ask for a PVC size that was never granted, and must be revertible.
     Optional<ValidationInput> running =
         status.appliedSpec().isPresent() && status.acceptedSpec().isPresent()
-            ? earlier(resource, status.appliedSpec().map(spec -> withHibernationOf(status, spec)))
+            ? earlier(resource, status.appliedSpec())
             : lastValid;
     List<ValidationFinding> findings = new ArrayList<>(RuleCatalog.findings(input));
     lastValid.ifPresent(
@@ -51,20 +59,16 @@ public record ValidatedSpec(
             findings.replaceAll(
                 one ->
                     isIntroduced(one, before, resource) ? one.withSeverity(Severity.ERROR) : one));
-    running.map(input::asUpdateOf).map(RuleCatalog::sinceLastApplied).ifPresent(findings::addAll);
+    running
+        .map(before -> input.asUpdateOf(before, unusedRacks))
+        .map(RuleCatalog::sinceLastApplied)
+        .ifPresent(findings::addAll);
     return new ValidatedSpec(
         findings,
-        lastValid.map(input::asUpdateOf).map(RuleCatalog::ofSingleUpdate).orElse(List.of()));
-  }
-
-  /** A hibernated spec never becomes the applied one, but a resume is an update of it. */
-  private static JsonObject withHibernationOf(ClusterStatus status, JsonObject applied) {
-    return status
-            .acceptedSpec()
-            .filter(spec -> LifecycleSettings.in(spec).isHibernated())
-            .isPresent()
-        ? applied.with("lifecycle", applied.map("lifecycle").with("hibernated", JsonValue.of(true)))
-        : applied;
+        lastValid
+            .map(before -> input.asUpdateOf(before, unusedRacks))
+            .map(RuleCatalog::ofSingleUpdate)
+            .orElse(List.of()));
   }
 
   private static Optional<ValidationInput> earlier(

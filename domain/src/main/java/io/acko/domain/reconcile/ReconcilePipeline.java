@@ -14,7 +14,6 @@ import io.acko.domain.policy.lifecycle.BootstrapPolicy;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
-import io.acko.domain.policy.lifecycle.HibernationRecoveryPolicy;
 import io.acko.domain.policy.lifecycle.TemplateSnapshotPolicy;
 import io.acko.domain.policy.preflight.PreflightCleanupPolicy;
 import io.acko.domain.policy.preflight.PreflightPodPolicy;
@@ -27,6 +26,7 @@ import io.acko.domain.policy.resources.PodMetadataPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
+import io.acko.domain.policy.resources.UnusedStorageSteps;
 import io.acko.domain.policy.resources.VolumeCapacityPolicy;
 import io.acko.domain.policy.rollout.LostPodPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
@@ -34,7 +34,6 @@ import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
-import io.acko.domain.policy.rollout.SingleNodeScaleDownPolicy;
 import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
@@ -123,8 +122,6 @@ final class ReconcilePipeline {
     // Without the webhook, only the finalizer enforces deletion protection.
     plan.add(DELETION_PROTECTION);
     plan.add(DELETION);
-    // ConfigMaps and StatefulSets depend on the hibernation state in the status.
-    plan.add(new HibernationRecoveryPolicy());
   }
 
   /** Lets pods start and keeps drains safe. Nothing blocks this phase (ADR 0060). */
@@ -146,11 +143,10 @@ final class ReconcilePipeline {
     plan.add(new LostPodPolicy(), FINALIZER, PDB, FENCE);
     SPEC_GUARDS.forEach(plan::add);
     PREFLIGHT.forEach(plan::add);
+    plan.add(UnusedStorageSteps::replace, FINALIZER);
     // A pod that cannot join would block a new replication factor and every disruption.
     plan.add(new SurplusPodPolicy(), FINALIZER, PDB, FENCE);
     expandVolumes(plan);
-    // The remaining node must keep both replicas' records until the other one has left.
-    plan.add(new SingleNodeScaleDownPolicy(), FINALIZER, PDB, FENCE);
     // Running nodes must have a new replication factor before any node starts with it.
     plan.add(new ReplicationFactorPolicy(), PDB, FENCE);
     plan.add(new EvictionCutoffPolicy());
@@ -185,7 +181,7 @@ final class ReconcilePipeline {
     // Before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);
     plan.add(new RollingRestartPolicy(), ALL_WRITES);
-    // After the repairs that it waits for. The rest can follow the resume.
+    // After the repairs that a resume waits for. It starts only when the rest has finished.
     plan.add(HIBERNATION, ALL_WRITES);
     plan.add(new ScaleDownPolicy(), ALL_WRITES);
     // A one-time operation must not delay a change of the spec.

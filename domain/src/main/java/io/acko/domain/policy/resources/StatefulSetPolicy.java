@@ -2,23 +2,23 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.VolumeInitMarker;
+import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -90,6 +90,14 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
         .orElse(List.of());
   }
 
+  /** Returns whether mutating admission has changed the PVC templates, as it would do again. */
+  static boolean hasMutatedClaims(ReconcileContext context, Rack rack, RackStatefulSet set) {
+    return StatefulSetMutations.changedFields(
+            statefulSet(context, rack, set.replicas()), set.object())
+        .stream()
+        .anyMatch(field -> field.startsWith("spec.volumeClaimTemplates"));
+  }
+
   private static int claims(ObservedObject set) {
     return set.body().map("spec").list("volumeClaimTemplates").items().size();
   }
@@ -105,23 +113,16 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                 owner,
                 rack,
                 size,
-                annotations(context, rack, size),
+                annotations(context, rack),
                 VolumeInitMarker.of(owner, rack, existing),
                 security,
                 StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile())));
   }
 
-  /** The hibernated replica count is removed in the same write that restores the replicas. */
-  private static JsonObject annotations(ReconcileContext context, Rack rack, int size) {
-    Optional<RackStatefulSet> set = context.topology().forRack(rack.id());
-    JsonObject adopted =
-        PodSpecHashAlias.annotations(context.resource(), rack, set.map(RackStatefulSet::object));
-    return set.filter(one -> size == 0 && one.hibernatedReplicas() > 0)
-        .map(
-            one ->
-                adopted.with(
-                    ObjectNames.HIBERNATED_REPLICAS,
-                    JsonValue.of(String.valueOf(one.hibernatedReplicas()))))
-        .orElse(adopted);
+  private static JsonObject annotations(ReconcileContext context, Rack rack) {
+    Optional<ObservedObject> set =
+        context.topology().forRack(rack.id()).map(RackStatefulSet::object);
+    return PodSpecHashAlias.annotations(context.resource(), rack, set)
+        .overlaidBy(HibernatedSpec.annotations(context.observed(), context.operatorState()));
   }
 }

@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.Quantity;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,8 +22,8 @@ public record NodeCapacity(int pods, Optional<String> taint) {
   /** A zone without Kubernetes nodes. Every other zone has all nodes. */
   public static final String EMPTY_ZONE = "empty-zone";
 
-  /** What one container can request at most. */
-  private static final Map<String, String> ALLOCATABLE = Map.of("cpu", "128", "memory", "1Ti");
+  /** The allocatable memory of every Kubernetes node. */
+  public static final String MEMORY = "1Ti";
 
   public static NodeCapacity tainted(String key) {
     return new NodeCapacity(DEFAULT.pods, Optional.of(key));
@@ -33,19 +32,21 @@ public record NodeCapacity(int pods, Optional<String> taint) {
   /** Whether a pod with this spec fits next to the given number of pods. */
   boolean fits(JsonObject spec, long others) {
     return others < pods
-        && !requiresEmptyZone(spec)
-        && !isTooLarge(spec)
+        && fitsSomeNode(spec)
         && taint.stream().allMatch(key -> tolerates(spec, key));
   }
 
-  private static boolean isTooLarge(JsonObject spec) {
-    return spec.objects("containers")
-        .flatMap(one -> one.map("resources").map("requests").texts().entrySet().stream())
-        .anyMatch(
-            request ->
-                Quantity.isLarger(
-                    request.getValue(),
-                    ALLOCATABLE.getOrDefault(request.getKey(), request.getValue())));
+  /** Whether an empty Kubernetes node without taints could run a pod with this spec. */
+  public static boolean fitsSomeNode(JsonObject spec) {
+    return !requiresEmptyZone(spec)
+        && spec.objects("containers")
+            .flatMap(
+                one ->
+                    one
+                        .text("resources", "requests", "memory")
+                        .or(() -> one.text("resources", "limits", "memory"))
+                        .stream())
+            .noneMatch(memory -> Quantity.isLarger(memory, MEMORY));
   }
 
   private static boolean requiresEmptyZone(JsonObject spec) {

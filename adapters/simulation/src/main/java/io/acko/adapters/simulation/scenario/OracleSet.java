@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.oracle.ApiBudgetOracle;
 import io.acko.adapters.simulation.oracle.AvailabilityOracle;
 import io.acko.adapters.simulation.oracle.BreakerExitOracle;
 import io.acko.adapters.simulation.oracle.ConfirmationOracle;
+import io.acko.adapters.simulation.oracle.ConsentOracle;
 import io.acko.adapters.simulation.oracle.ConvergenceOracle;
 import io.acko.adapters.simulation.oracle.DataAtRiskOracle;
 import io.acko.adapters.simulation.oracle.DelayedWriteDetector;
@@ -32,9 +33,11 @@ import io.acko.adapters.simulation.oracle.OwnershipOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
+import io.acko.adapters.simulation.oracle.ResumeOracle;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
+import io.acko.adapters.simulation.oracle.SchedulableChangeOracle;
 import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
@@ -118,6 +121,9 @@ final class OracleSet {
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
+        new SchedulableChangeOracle(store, violations),
+        new ResumeOracle(store, violations),
+        new ConsentOracle(engine, store, env.aerospike(), violations),
         new VolumeSizeOracle(store, env.aerospike(), violations),
         new SingleWriterOracle(env.kubernetes(), violations),
         new FencingOracle(env.operator().lease(), violations));

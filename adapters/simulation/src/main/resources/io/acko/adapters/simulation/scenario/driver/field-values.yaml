@@ -411,7 +411,6 @@ mistakes:
     - spec.podSpec.affinity: &nowhere
         nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [empty-zone]}]}]}}
     - {spec.k8sNodeBlockList: [host-a, host-b, host-c, host-d, host-e, host-f, host-g, host-h]}
-    - {spec.podSpec.aerospikeContainer.resources: {requests: {cpu: "500"}}}
     - {spec.podSpec.aerospikeContainer.resources: {requests: {memory: 6Ti}, limits: {memory: 6Ti}}}
     - {spec.podSpec.aerospikeContainer.resources: {limits: {memory: 6Mi}}}
     - {spec.podSpec.tolerations: [{key: two words, operator: Exists}]}
