@@ -12,20 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The findings of all validation rules for the spec of a cluster.
- *
- * @param singleUpdateErrors errors that hold only if the spec directly replaced the last valid one
- */
-public record ValidatedSpec(
-    List<ValidationFinding> findings, List<ValidationFinding> singleUpdateErrors) {
+/** The findings of all validation rules for the spec of a cluster. */
+public record ValidatedSpec(List<ValidationFinding> findings) {
   public ValidatedSpec {
     findings = List.copyOf(findings);
-    singleUpdateErrors = List.copyOf(singleUpdateErrors);
-  }
-
-  public ValidatedSpec(List<ValidationFinding> findings) {
-    this(findings, List.of());
   }
 
   /** Validates the spec of a cluster in which every rack may hold data. */
@@ -63,12 +53,7 @@ public record ValidatedSpec(
         .map(before -> input.asUpdateOf(before, unusedRacks))
         .map(RuleCatalog::sinceLastApplied)
         .ifPresent(findings::addAll);
-    return new ValidatedSpec(
-        findings,
-        lastValid
-            .map(before -> input.asUpdateOf(before, unusedRacks))
-            .map(RuleCatalog::ofSingleUpdate)
-            .orElse(List.of()));
+    return new ValidatedSpec(findings);
   }
 
   private static Optional<ValidationInput> earlier(

@@ -172,10 +172,7 @@ class ReconcileValidationParityTest {
     ReconcileContext context =
         new ReconcileContext(
             ObservedCluster.of(updated, new TreeMap<>(), pods, Map.of()), Clusters.NOON);
-    assertThat(
-            Stream.concat(
-                context.validation().errors(/* running= */ true).stream(),
-                context.validation().singleUpdateErrors().stream()))
+    assertThat(context.validation().errors(/* running= */ true))
         .extracting(ValidationFinding::rule)
         .contains(example.rule());
     PolicyResult result = new SpecValidationPolicy().evaluate(context);
@@ -247,23 +244,6 @@ class ReconcileValidationParityTest {
                         "pod-management-changed")
                     .contains(example.rule()))
         .toList();
-  }
-
-  /**
-   * Adding a rack and then removing another is valid, even if both happen between two reconciles.
-   */
-  @Test
-  void singleUpdateRulesDoNotApplyAcrossUpdates() {
-    ClusterResource reached =
-        resource(
-            RuleExample.of("", true, "{rackConfig: {racks: [{id: 2}, {id: 3}]}}").request().after(),
-            Optional.of(
-                RuleExample.of("", true, "{rackConfig: {racks: [{id: 1}, {id: 2}]}}")
-                    .request()
-                    .after()
-                    .map("spec")));
-
-    assertThat(ValidatedSpec.of(reached).errors(true)).isEmpty();
   }
 
   private static ClusterResource resource(JsonObject object) {

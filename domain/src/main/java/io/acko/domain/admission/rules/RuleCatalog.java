@@ -67,24 +67,12 @@ public final class RuleCatalog {
           "heartbeat-port-changed",
           "pod-management-changed");
 
-  /** The update rules that two valid updates in a row can violate together. */
-  private static final Set<String> CHECKED_PER_UPDATE = Set.of("racks-added-and-removed");
-
   private RuleCatalog() {}
-
-  /** Returns the findings that hold only if the input is the result of a single update. */
-  public static List<ValidationFinding> ofSingleUpdate(ValidationInput input) {
-    return findings(input, CHECKED_PER_UPDATE);
-  }
 
   /** Returns the findings for the input as an update of the last applied spec. */
   public static List<ValidationFinding> sinceLastApplied(ValidationInput input) {
-    return findings(input, CHECKED_AGAINST_APPLIED_SPEC);
-  }
-
-  private static List<ValidationFinding> findings(ValidationInput input, Set<String> ids) {
     return ALL.stream()
-        .filter(rule -> ids.contains(rule.id()))
+        .filter(rule -> CHECKED_AGAINST_APPLIED_SPEC.contains(rule.id()))
         .flatMap(rule -> rule.findings(input).stream())
         .toList();
   }

@@ -27,11 +27,11 @@ final class UpdateRules {
               "this change cancels operation '{}', which is still in progress",
               "wait for it to finish if its remaining pods must be restarted",
               of(UpdateRules::operationReplaced)),
-          ValidationRule.error(
+          ValidationRule.warning(
               "racks-added-and-removed",
               RACKS,
-              "racks cannot be added ({}) and removed ({}) in the same update",
-              "add the new racks first, wait for migrations to finish, then remove the old racks",
+              "racks are added ({}) and removed ({}), so new pods replace those of the removed racks and their data migrates",
+              "revert the change unless this is intended",
               of(UpdateRules::addedAndRemoved)),
           ValidationRule.warning(
               "racks-switched",

@@ -199,6 +199,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
             .toList();
     // A pod that is recreated for any reason starts with these settings, so all pods can at once.
     if (!nextFiles.containsAll(files)
+        || (!files.isEmpty() && movesPvc(cluster, pod))
         || (!files.isEmpty() && number(next, "filesize") < running.number("filesize", 0))) {
       return true;
     }
@@ -210,6 +211,28 @@ public final class ConsentOracle implements Oracle, MeshListener {
             && !cluster.spec().map("storage").isTrue("deleteLocalStorageOnRestart")
             && files.stream().allMatch(file -> isOnLastingPvc(pod, server, file));
     return stopsAllCopies && !returnsWithRecords;
+  }
+
+  /** Returns whether the spec mounts a PVC of the pod at another path, or another part of it. */
+  private static boolean movesPvc(StoredObject cluster, StoredObject pod) {
+    for (JsonObject volume : cluster.spec().objects("storage", "volumes").toList()) {
+      JsonObject next = volume.map("aerospike");
+      boolean moved =
+          pod.spec()
+              .objects("containers")
+              .filter(container -> container.has("name", ObjectNames.SERVER_CONTAINER))
+              .flatMap(server -> server.objects("volumeMounts"))
+              .filter(mount -> mount.text("name").equals(volume.text("name")))
+              .noneMatch(
+                  mount ->
+                      mount.text("mountPath").equals(next.text("path"))
+                          && mount.text("subPath").equals(next.text("subPath")));
+      JsonObject claim = volume.map("source").map("persistentVolume");
+      if (moved && !claim.isEmpty() && !claim.has("volumeMode", "Block")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isOnLastingPvc(StoredObject pod, Server server, String file) {

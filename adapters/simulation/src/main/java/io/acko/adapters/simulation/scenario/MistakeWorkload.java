@@ -16,12 +16,15 @@ import io.acko.adapters.simulation.scenario.driver.Mistake;
 import io.acko.adapters.simulation.scenario.driver.Mistakes;
 import io.acko.domain.admission.AdmissionResult;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -158,10 +161,7 @@ final class MistakeWorkload {
         namespaces().getFirst().has("replication-factor", "2")
             && Stream.of("rackConfig", "operations").noneMatch(spec::has);
     if (mayShrink && onPvcs && flag("single node", 0.2)) {
-      set("spec.size", JsonValue.of(1));
-      for (int i = 0; i < namespaces().size(); i++) {
-        set(NAMESPACES + "[" + i + "].replication-factor", JsonValue.of(1));
-      }
+      setSizeAndFactor(1);
     } else if (mayShrink && flag("two nodes", 0.4)) {
       set("spec.size", JsonValue.of(2));
     }
@@ -211,9 +211,14 @@ final class MistakeWorkload {
   }
 
   private void takeBack() {
-    List<FieldVariation> corrections = MISTAKES.corrections(mistake);
+    List<FieldVariation> corrections = MISTAKES.corrections(mistake, moment == Moment.CREATION);
     edit = UnaryOperator.identity();
-    if (!corrections.isEmpty() && flag("corrected", 0.5)) {
+    // A single node stays one.
+    boolean mayCorrect =
+        !corrections.isEmpty()
+            && !(intended.map("spec").has("size", "1")
+                && IrreversibleEdit.OTHER_PODS.matches(mistake));
+    if (mayCorrect && flag("corrected", 0.5)) {
       edit = corrections.getFirst()::applyTo;
     }
     Optional<String> denial = apply();
@@ -221,24 +226,51 @@ final class MistakeWorkload {
       pause("resumes after", REACTION_TIME);
       denial = resume();
     }
-    engine.run(REACTION_TIME);
     boolean mayStay = tookEffect && IrreversibleEdit.mayStay(mistake, moment == Moment.CREATION);
-    if (mayStay && (denial.isPresent() || isRefusedByOperator())) {
+    if (mayStay
+        && (denial.isPresent() || engine.runUntil(this::isRefusedByOperator, LONGEST_PAUSE))) {
       engine.addTrace("user", "keeps", mistake.change());
       edit =
           IrreversibleEdit.NAMESPACE_OF_FILE.matches(mistake) ? NEW_FILE::applyTo : mistake.edit();
       denial = apply();
     }
     denial.ifPresent(oracle::reportDenial);
-    if (IrreversibleEdit.REMOVES_PODS.matches(mistake)) {
+    if (IrreversibleEdit.OTHER_PODS.matches(mistake)) {
+      if (intended.map("spec").has("size", "1")
+          && engine.runUntil(this::isRefusedByOperator, LONGEST_PAUSE)) {
+        revertWithTwoReplicas();
+      }
       new StatusFollower(env).deleteStalePvcs();
     }
   }
 
+  private void revertWithTwoReplicas() {
+    setSizeAndFactor(2);
+    apply();
+    engine.run(REACTION_TIME);
+    engine.runUntil(() -> env.user().isInPhase(ClusterPhase.COMPLETED), TIMEOUT);
+    setSizeAndFactor(1);
+    apply();
+  }
+
+  private void setSizeAndFactor(int count) {
+    set("spec.size", JsonValue.of(count));
+    for (int i = 0; i < namespaces().size(); i++) {
+      set(NAMESPACES + "[" + i + "].replication-factor", JsonValue.of(count));
+    }
+  }
+
   private boolean isRefusedByOperator() {
-    ClusterStatus status = env.user().cluster().orElseThrow().clusterStatus();
-    return status.problem(Reason.SPEC_WOULD_LOSE_DATA).isPresent()
-        || status.breaker().state() instanceof BreakerOpenState;
+    StoredObject cluster = env.user().cluster().orElseThrow();
+    ClusterStatus status = cluster.clusterStatus();
+    boolean asksForConsent =
+        status.trueCondition(ConditionType.DISRUPTION_BLOCKED).stream()
+            .filter(one -> !one.reason().equals(Reason.EVICTION_WOULD_LOSE_DATA.text()))
+            .anyMatch(one -> one.message().contains(DataLossOverride.ANNOTATION));
+    boolean isInvalid =
+        status.breaker().state() instanceof BreakerOpenState open
+            && open.reason() == FailureReason.INVALID_SPEC;
+    return status.observedGeneration() == cluster.generation() && (asksForConsent || isInvalid);
   }
 
   /** Applies the manifests. Returns the webhook's errors if it denies one. */

@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
-import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -167,19 +166,13 @@ final class SpecFuzzer {
     for (int i = 0; i < fields; i++) {
       FieldVariation one = known.get(random.nextInt(known.size()));
       if (one.leaf().kind() == CustomResourceDefinitions.CLUSTERS
-          && (isApplied() || !isImmutable(one))) {
+          && (isApplied() || !one.leaf().isImmutable())) {
         engine.addTrace("fuzzer", "writes", one.toString());
         cluster = one.applyTo(cluster);
         baseline = one.irreversible() ? one.applyTo(baseline) : baseline;
       }
     }
     apply();
-  }
-
-  /** Whether the field is immutable once a StatefulSet or PVC has been created with it. */
-  private static boolean isImmutable(FieldVariation one) {
-    ChangeEffect effect = one.leaf().field().effect();
-    return effect == ChangeEffect.NEW_PVC || effect == ChangeEffect.IMMUTABLE;
   }
 
   private boolean isApplied() {

@@ -16,6 +16,8 @@ class MistakeTest {
       textBlock =
           """
           CREATION | webhook | plain: spec.k8sNodeBlockList = ["host-a","host-b","host-c","host-d","host-e","host-f","host-g","host-h"]
+          CREATION | webhook | racks: spec.rackConfig.racks[1].id = 22
+          HIBERNATION | resumes with it | racks: spec.rackConfig.racks[1].id = 22
           CREATION | webhook | storage: spec.storage.volumes[0].aerospike.path = "/opt/aerospike/dtaa"
           """)
   void revertEndsReady(String moment, String flags, String edit) {

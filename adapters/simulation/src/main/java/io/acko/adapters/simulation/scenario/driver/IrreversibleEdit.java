@@ -18,18 +18,22 @@ public enum IrreversibleEdit {
   MORE_FILE_SPACE("storage-engine\\.files?(ize)? ="),
 
   /** An older minor version may be unable to read the data. */
-  NEWER_SERVER("\\.image ="),
+  NEWER_SERVER("image = \"aerospike:ce-8\\.[2-9]"),
 
-  /** What no single update can change once the first servers have run with it. */
+  /** What cannot change once the first servers have run with it. */
   FIXED_AT_CREATION(
       "cluster-name|heartbeat\\.port|podManagementPolicy|persistentVolume|\\.storage\\."
-          + "|racks\\[\\d]\\.id"),
+          + "|storage-engine(\\.file)? ="),
 
   /** The header of a data file names its namespace, so the correction needs a new file. */
   NAMESPACE_OF_FILE("namespaces\\[0]\\.name"),
 
-  /** A removed pod leaves a PVC with stale data, which the user deletes before the pod returns. */
-  REMOVES_PODS("\\.size =|rackConfig(\\.racks(\\[\\d]\\.id)?)? =");
+  /**
+   * A removed pod leaves a PVC with stale data, which the user deletes before the pod returns. With
+   * one replica, an added pod takes the only copy of some records, so the user raises the factor
+   * first.
+   */
+  OTHER_PODS("\\.size =|rackConfig(\\.racks(\\[\\d]\\.id)?)? =");
 
   private final Pattern fields;
 

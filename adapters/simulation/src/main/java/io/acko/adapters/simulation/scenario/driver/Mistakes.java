@@ -68,12 +68,15 @@ public final class Mistakes {
   }
 
   /** Returns the valid values of the mistaken field that the user may have meant. */
-  public List<FieldVariation> corrections(Mistake mistake) {
+  public List<FieldVariation> corrections(Mistake mistake, boolean atCreation) {
+    if (!listed.contains(mistake)) {
+      return List.of();
+    }
     return variations.stream()
         .filter(one -> one.leaf().kind() == mistake.kind() && !one.irreversible())
         .filter(one -> fieldValues.variationsOf(mistake.initialSpec()).contains(one))
         .filter(one -> mistake.change().startsWith(one.edits().getFirst().path()))
-        .filter(one -> listed.contains(mistake))
+        .filter(one -> atCreation || !one.leaf().isImmutable())
         .toList();
   }
 

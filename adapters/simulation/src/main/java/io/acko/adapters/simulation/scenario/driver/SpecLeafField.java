@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario.driver;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.crd.schema.ChangeEffect;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import java.util.List;
@@ -28,6 +29,11 @@ public record SpecLeafField(CustomResourceDefinitions kind, CrdField field) {
   /** Returns the path, with {@code []} for list items. */
   public String path() {
     return field.path();
+  }
+
+  /** Returns whether the field is immutable once a StatefulSet or PVC has been created with it. */
+  public boolean isImmutable() {
+    return field.effect() == ChangeEffect.NEW_PVC || field.effect() == ChangeEffect.IMMUTABLE;
   }
 
   /** Returns the path prefixed with the kind. */
