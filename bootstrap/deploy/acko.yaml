@@ -95,6 +95,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
+  # Holds back a change for which a ResourceQuota has no room.
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list]
   # Lists the Events of a StatefulSet, a PVC or a pod only while a pod cannot be created or started.
   - apiGroups: [""]
     resources: [events]

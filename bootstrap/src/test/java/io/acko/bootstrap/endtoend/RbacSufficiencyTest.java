@@ -88,6 +88,22 @@ class RbacSufficiencyTest {
     }
   }
 
+  /** Only a change of the scheduling constraints reads PriorityClasses and ResourceQuotas. */
+  @Test
+  void changeToAMissingPriorityClassWaits(ControlPlane controlPlane) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      reach(rig, ClusterUnderLoad.yaml());
+
+      rig.applyText(
+          ClusterUnderLoad.yaml("  podSpec:\n", "  podSpec:\n    priorityClassName: missing\n"));
+
+      rig.awaitStatus(
+          NAME,
+          "a change that waits",
+          r -> r.status(NAME, "phaseReason").contains("PriorityClass missing does not exist"));
+    }
+  }
+
   /** Returns the operator's API requests during an action. */
   private static List<AuditEntry> requestsDuring(OperatorFixture rig, Runnable whatIsDone) {
     AuditLog.Mark begin = rig.controlPlane.auditLog().mark();

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  * @param podAffinity the required terms, like {@code podAntiAffinity}
  * @param spread the topology spread constraints that keep a pod from being scheduled
  * @param requests the amount of each resource that the whole pod takes, including {@code pods}
+ * @param limits the limits of the whole pod, which only a ResourceQuota restricts
  */
 public record SchedulingConstraints(
     JsonObject nodeSelector,
@@ -31,7 +34,8 @@ public record SchedulingConstraints(
     List<JsonObject> tolerations,
     List<JsonObject> spread,
     Optional<String> priorityClass,
-    SortedMap<String, BigDecimal> requests) {
+    SortedMap<String, BigDecimal> requests,
+    SortedMap<String, BigDecimal> limits) {
   static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
   /** Reads the spec of a pod or a pod template. */
@@ -48,7 +52,8 @@ public record SchedulingConstraints(
             .filter(one -> !one.has("whenUnsatisfiable", "ScheduleAnyway"))
             .toList(),
         podSpec.nonEmptyText("priorityClassName"),
-        requestsOf(podSpec));
+        requestsOf(podSpec),
+        total(podSpec, resources -> resources.map("limits")));
   }
 
   /** Returns the constraints that a valid spec gives the pods of a rack. */
@@ -83,6 +88,13 @@ public record SchedulingConstraints(
     return requests.getOrDefault(resource, BigDecimal.ZERO);
   }
 
+  /** Returns what the pod uses of an entry of a ResourceQuota, such as {@code limits.cpu}. */
+  public BigDecimal quotaUsage(String entry) {
+    return entry.startsWith("limits.")
+        ? limits.getOrDefault(entry.substring("limits.".length()), BigDecimal.ZERO)
+        : request(entry.replaceFirst("^requests\\.", ""));
+  }
+
   /** Returns whether no taint of a Node object keeps the pod away. */
   public boolean tolerates(JsonObject node) {
     return node.objects("spec", "taints")
@@ -104,35 +116,35 @@ public record SchedulingConstraints(
             || toleration.nonEmptyText("value").equals(taint.nonEmptyText("value")));
   }
 
-  /** Init containers run one at a time, except those that are sidecars. */
+  /** A limit without a request is also the request. A RuntimeClass adds the overhead. */
   private static SortedMap<String, BigDecimal> requestsOf(JsonObject podSpec) {
-    SortedMap<String, BigDecimal> total = new TreeMap<>(Map.of("pods", BigDecimal.ONE));
+    SortedMap<String, BigDecimal> requests =
+        total(podSpec, resources -> resources.map("limits").overlaidBy(resources.map("requests")));
+    merge(requests, podSpec.map("overhead"), BigDecimal::add);
+    requests.put("pods", BigDecimal.ONE);
+    return requests;
+  }
+
+  /** Init containers run one at a time, except those that are sidecars. */
+  private static SortedMap<String, BigDecimal> total(
+      JsonObject podSpec, UnaryOperator<JsonObject> amounts) {
+    SortedMap<String, BigDecimal> total = new TreeMap<>();
     List<JsonObject> init = podSpec.list("initContainers").maps();
     Stream.concat(
             podSpec.objects("containers"),
             init.stream().filter(one -> one.has("restartPolicy", "Always")))
-        .forEach(
-            container ->
-                amounts(container)
-                    .forEach((name, amount) -> total.merge(name, amount, BigDecimal::add)));
-    init.forEach(
-        container ->
-            amounts(container)
-                .forEach((name, amount) -> total.merge(name, amount, BigDecimal::max)));
-    total.replaceAll((_, amount) -> amount.stripTrailingZeros());
+        .forEach(one -> merge(total, amounts.apply(one.map("resources")), BigDecimal::add));
+    init.forEach(one -> merge(total, amounts.apply(one.map("resources")), BigDecimal::max));
     return total;
   }
 
-  /** A limit without a request is also the request. */
-  private static Map<String, BigDecimal> amounts(JsonObject container) {
-    JsonObject resources = container.map("resources");
-    Map<String, BigDecimal> amounts = new TreeMap<>();
-    resources
-        .map("limits")
-        .overlaidBy(resources.map("requests"))
+  private static void merge(
+      Map<String, BigDecimal> total, JsonObject amounts, BinaryOperator<BigDecimal> combine) {
+    amounts
         .texts()
         .forEach(
-            (name, text) -> Quantity.parse(text).ifPresent(amount -> amounts.put(name, amount)));
-    return amounts;
+            (name, text) ->
+                Quantity.parse(text).ifPresent(amount -> total.merge(name, amount, combine)));
+    total.replaceAll((_, amount) -> amount.stripTrailingZeros());
   }
 }

@@ -219,7 +219,7 @@ public enum Reason implements ApiEnum {
       "ChangeUnschedulable",
       Category.BLOCKED,
       "the spec is not applied, because a restarted pod could not be scheduled with it",
-      "correct or revert the change, or add a Kubernetes node that fits"),
+      "correct or revert the change, or add the Kubernetes node or the quota that it needs"),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,

@@ -11,9 +11,12 @@ import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
@@ -198,6 +201,27 @@ class SmallClusterTest {
         .all()
         .forEach(pvc -> cluster.withoutObject(pvc.object().ref()));
     assertThat(risk(cluster)).contains("RecordsMayBeLost");
+  }
+
+  @Test
+  void reportOfALossEndsWhenTheNewPvcGetsTheRetainedVolume() {
+    TestCluster cluster = running(onPvc(1, 1)).without(POD);
+    ObservedObject old = ClusterPvcs.of(cluster.observed()).all().getFirst().object();
+    assertThat(risk(cluster.withoutObject(old.ref()))).contains("RecordsMayBeLost");
+
+    assertThat(risk(cluster.withObject(recreated(old, "local-pv")))).contains("RecordsMayBeLost");
+    assertThat(risk(cluster.withObject(recreated(old, "pvc-" + old.uid().text()))))
+        .contains("RecordsUnavailable");
+  }
+
+  private static ObservedObject recreated(ObservedObject pvc, String volume) {
+    return new ObservedObject(
+        pvc.ref(),
+        new Uid("recreated"),
+        pvc.version(),
+        pvc.owner(),
+        false,
+        pvc.body().with("spec", pvc.body().map("spec").with("volumeName", JsonValue.of(volume))));
   }
 
   @Test

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.Fixtures;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.KubernetesNodeHealth.State;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
@@ -54,6 +59,46 @@ public abstract class UnwatchedResourceReaderContract {
             false,
             new TreeSet<>(List.of(nodes)));
     return reader.read(new ClusterKey("any", "any"), query).nodeHealth();
+  }
+
+  /** Reads what decides whether a change can be scheduled. */
+  protected SchedulingFacts scheduling(SchedulingQuery asked) {
+    UnwatchedResourceQuery query =
+        new UnwatchedResourceQuery(
+            new TreeSet<>(),
+            true,
+            new TreeSet<>(),
+            List.of(),
+            false,
+            new TreeSet<>(),
+            Optional.of(asked));
+    ClusterKey cluster = new ClusterKey(environment().namespace(), "any");
+    Reading<SchedulingFacts> facts = reader().read(cluster, query).scheduling().orElseThrow();
+    return facts.known().orElseThrow(() -> new AssertionError(facts));
+  }
+
+  @Test
+  void readsNodesThatASelectorMatches() {
+    String current = environment().createReadyNode();
+    String other = environment().createReadyNode();
+    JsonObject notCurrent =
+        JsonObject.of("key", "metadata.name")
+            .with("operator", JsonValue.of("NotIn"))
+            .with("values", JsonArray.ofTexts(List.of(current)));
+    JsonObject selector =
+        JsonObject.of(
+            "nodeSelectorTerms",
+            JsonArray.of(JsonObject.of("matchFields", JsonArray.of(notCurrent))));
+
+    SchedulingFacts facts =
+        scheduling(new SchedulingQuery(List.of(selector), List.of(current), List.of()));
+
+    assertThat(facts.nodes())
+        .extracting(node -> node.text("metadata", "name").orElseThrow())
+        .contains(current, other);
+    assertThat(facts.matching().get(selector)).contains(other).doesNotContain(current);
+    assertThat(facts.pods()).containsEntry(current, List.of());
+    assertThat(facts.quotas()).isEmpty();
   }
 
   @Test

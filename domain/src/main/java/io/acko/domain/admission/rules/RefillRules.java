@@ -66,7 +66,7 @@ final class RefillRules {
         ValidationRule.warning(
             id + "-without-spare-node",
             path,
-            "'{}' restarts the pods with their storage kept, so deleted records can return, because namespace {} has no more pods than replicas",
+            "'{}' keeps the storage of pods whose server runs, so deleted records can return, because namespace {} has no more pods than replicas",
             "raise spec.size above its replication-factor, or allow data loss with the command that acko plan prints for the live cluster",
             input ->
                 requests

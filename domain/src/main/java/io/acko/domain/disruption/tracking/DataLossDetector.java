@@ -11,8 +11,10 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -119,19 +121,41 @@ public final class DataLossDetector {
    */
   static Optional<PossibleDataLoss> track(SafetyContext context, DisruptionState updated) {
     PersistedOperatorState stored = context.operatorState();
+    Optional<PossibleDataLoss> reported =
+        stored.possibleDataLoss().filter(loss -> !hasVolumeReturned(context, loss));
     return stored
         .disruption()
         .lastStable()
         .flatMap(stable -> detect(context, stable, updated))
         .filter(
             loss ->
-                stored
-                    .possibleDataLoss()
+                reported
                     .filter(known -> includes(known, loss) && !isAccepted(context, known))
                     .isEmpty())
-        .or(stored::possibleDataLoss)
+        .or(() -> reported)
         .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
         .filter(loss -> !updated.lostNodes().isEmpty() || !isAccepted(context, loss));
+  }
+
+  /** The loss is then detected again from the same snapshot, if it has another cause too. */
+  private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
+    Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
+    if (loss.onlyRecentWrites() || stable.isEmpty() || loss.time().isBefore(stable.get().since())) {
+      return false;
+    }
+    return withRetainedVolume(context, stable.get())
+        .anyMatch(pvc -> loss.pods().contains(pvc.pod()));
+  }
+
+  /** Returns the PVCs that were recreated since the snapshot and got their volume back. */
+  private static Stream<Pvc> withRetainedVolume(
+      SafetyContext context, StableClusterSnapshot stable) {
+    return ClusterPvcs.of(context.observed()).all().stream()
+        .filter(
+            pvc -> {
+              String earlier = stable.storage().pvcs().get(pvc.object().ref().name());
+              return earlier != null && pvc.hasDataOf(new Uid(earlier), context.observed());
+            });
   }
 
   private static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
@@ -241,8 +265,10 @@ public final class DataLossDetector {
 
   private static boolean hasLostPvc(
       SafetyContext context, StableClusterSnapshot stable, String pod) {
+    List<String> retained =
+        withRetainedVolume(context, stable).map(pvc -> pvc.object().ref().name()).toList();
     return stable.storage().pvcs().entrySet().stream()
-        .filter(pvc -> pvc.getKey().endsWith("-" + pod))
+        .filter(pvc -> pvc.getKey().endsWith("-" + pod) && !retained.contains(pvc.getKey()))
         .anyMatch(
             pvc ->
                 context

@@ -204,11 +204,9 @@ record PodPlacement(
 
   /** Returns the priority of the pod. The scheduler preempts pods with a lower one. */
   private int priority() {
-    return facts.pods().values().stream()
-        .flatMap(List::stream)
-        .filter(one -> isInNamespace(one) && name(one).equals(pod))
-        .mapToInt(PodPlacement::priorityOf)
-        .findFirst()
+    return facts
+        .pod(observed.resource().key().namespace(), pod)
+        .map(PodPlacement::priorityOf)
         .orElse(0);
   }
 
@@ -316,13 +314,13 @@ record PodPlacement(
     if (resource.equals("pods")) {
       return "another pod";
     }
-    boolean inMebibytes = amount.remainder(MEBIBYTE).signum() == 0;
-    return "the request of %s %s"
-        .formatted(
-            inMebibytes
-                ? amount.divideToIntegralValue(MEBIBYTE).toBigInteger() + "Mi"
-                : amount.toPlainString(),
-            resource);
+    return "the request of " + describe(amount) + " " + resource;
+  }
+
+  static String describe(BigDecimal amount) {
+    return amount.signum() != 0 && amount.remainder(MEBIBYTE).signum() == 0
+        ? amount.divideToIntegralValue(MEBIBYTE).toBigInteger() + "Mi"
+        : amount.stripTrailingZeros().toPlainString();
   }
 
   private SchedulingConstraints before() {

@@ -144,6 +144,8 @@ public final class SchedulingCheck {
         }
       }
     }
-    return obstacles.stream().findFirst();
+    return obstacles.stream()
+        .findFirst()
+        .or(new QuotaCheck(observed, facts, preflights, changes)::obstacle);
   }
 }

@@ -6,8 +6,6 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
-import io.acko.domain.state.storage.VolumeInitMarker;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
@@ -65,13 +63,7 @@ final class DeletedPvcProblems {
   }
 
   private static String retain(ObservedCluster observed, Pvc pvc) {
-    boolean erasesNewPvcs =
-        RackTopology.of(observed)
-            .forRack(pvc.rack())
-            .flatMap(set -> VolumeInitMarker.on(set.object()))
-            .flatMap(mark -> mark.firstState(pvc.volume()))
-            .isPresent();
-    if (erasesNewPvcs || pvc.volumeName().isEmpty()) {
+    if (pvc.isErasedWhenNew(observed) || pvc.volumeName().isEmpty()) {
       return "take a backup, delete the pod, and restore the backup";
     }
     // Without the UID of the old PVC, the volume is reserved for the next one of the same name.

@@ -59,6 +59,26 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return object.body().text("spec", "volumeName").filter(name -> !name.isEmpty());
   }
 
+  /** Returns whether a new PVC of this name is erased before its first use. */
+  public boolean isErasedWhenNew(ObservedCluster observed) {
+    return RackTopology.of(observed)
+        .forRack(rack)
+        .flatMap(set -> VolumeInitMarker.on(set.object()))
+        .flatMap(mark -> mark.firstState(volume))
+        .isPresent();
+  }
+
+  /**
+   * Returns whether it has the data of an earlier PVC. A provisioned volume is named after the UID
+   * of its first PVC. Any other name proves nothing: a local volume is erased and keeps its name.
+   */
+  public boolean hasDataOf(Uid earlier, ObservedCluster observed) {
+    return !object.uid().equals(earlier)
+        && isBound()
+        && volumeName().filter(name -> name.endsWith("-" + earlier.text())).isPresent()
+        && !isErasedWhenNew(observed);
+  }
+
   /** Returns its volume in the spec; empty if the rack or volume was removed. */
   public Optional<Volume> volumeIn(ClusterSpec spec) {
     return spec.rack(rack)

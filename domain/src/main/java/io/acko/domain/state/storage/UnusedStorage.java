@@ -78,11 +78,15 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
                     .filter(Pvc::isUnbound)
                     .filter(pvc -> differs(volume(pvc, pod), pvc.body())))
         .filter(pvc -> ClusterPvcs.clusterUid(pvc).isPresent())
-        .filter(
-            pvc ->
-                pvc.body().at("spec", "dataSource").isEmpty()
-                    && pvc.body().at("spec", "dataSourceRef").isEmpty())
+        .filter(pvc -> !awaitsData(pvc))
         .toList();
+  }
+
+  /** Velero restores the labels of a PVC, and binds it by a selector once its data is copied. */
+  private static boolean awaitsData(ObservedObject pvc) {
+    return pvc.body().at("spec", "dataSource").isPresent()
+        || pvc.body().at("spec", "dataSourceRef").isPresent()
+        || pvc.label("velero.io/restore-name").isPresent();
   }
 
   private boolean differs(String volume, JsonObject claim) {

@@ -48,6 +48,7 @@ class SchedulingCheckTest {
   private PreflightFixture test = new PreflightFixture("{" + BASE + "}");
   private final Map<String, Reading<SortedSet<String>>> volumes = new TreeMap<>();
   private int priorityOfNeighbor;
+  private List<JsonObject> quotas = List.of();
 
   @ParameterizedTest
   @CsvSource(
@@ -73,6 +74,38 @@ class SchedulingCheckTest {
   void rollsWithoutRoomForThePreflightPod() {
     change(MEMORY.formatted("14Gi")).withPod(NO_ROOM);
     assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          requests.memory | 32Gi | 30Gi | false | need 3072Mi more of requests.memory, and ResourceQuota team has 2048Mi left
+          memory          | 32Gi | 30Gi | false | need 3072Mi more of memory
+          limits.memory   | 44Gi | 42Gi | true  | need 36864Mi more of limits.memory
+          requests.memory | 33Gi | 30Gi | false |
+          requests.memory | 42Gi | 41Gi | true  |
+          pods            | 2    | 3    | false |
+          """)
+  void needsQuotaOnlyForWhatThePodsGain(
+      String entry, String hard, String used, boolean hasPreflightPod, String cause) {
+    quotas =
+        List.of(
+            Doc.of(
+                "{metadata: {name: team}, status: {hard: {%s: \"%s\"}, used: {%s: \"%s\"}}}"
+                    .formatted(entry, hard, entry, used)),
+            Doc.of("{spec: {scopes: [Terminating]}, status: {hard: {memory: 1Gi}}}"));
+    change("aerospikeContainer: {resources: {requests: {memory: 11Gi}, limits: {memory: 12Gi}}}");
+    if (hasPreflightPod) {
+      test.withPod(true);
+    }
+
+    if (cause == null) {
+      assertThat(result().toString()).doesNotContain("ResourceQuota");
+    } else {
+      assertThat(waitMessage()).contains(cause);
+    }
   }
 
   @Test
@@ -187,7 +220,7 @@ class SchedulingCheckTest {
                     selector, selector.toString().contains("east") ? Set.of("d") : Set.of()));
     SchedulingFacts facts =
         new SchedulingFacts(
-            NODES.stream().map(SchedulingCheckTest::node).toList(), matching, pods, Set.of("typo"));
+            NODES.stream().map(SchedulingCheckTest::node).toList(), matching, pods, Set.of("typo"), quotas);
     UnwatchedResources read =
         new UnwatchedResources(
             new TreeMap<>(),

@@ -133,13 +133,20 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         }
       }
     }
-    return new Reading.Known<>(new SchedulingFacts(nodes, matching, pods, missing));
+    return reader
+        .items(ApiPath.collection(cluster.namespace(), "v1", "resourcequotas"))
+        .map(quotas -> new SchedulingFacts(nodes, matching, pods, missing, quotas));
   }
 
   /** An operator that is limited to some namespaces may not list the pods of all. */
   private Reading<List<JsonObject>> podsOn(ClusterKey cluster, String node) {
     String selector = "spec.nodeName=" + node + ",status.phase!=Succeeded,status.phase!=Failed";
-    ApiPath everywhere = ApiPath.inAllNamespaces(ObjectKind.POD).with("fieldSelector", selector);
+    // The API server's cache has an index by node. Without it, each request reads all pods from
+    // etcd.
+    ApiPath everywhere =
+        ApiPath.inAllNamespaces(ObjectKind.POD)
+            .with("fieldSelector", selector)
+            .with("resourceVersion", "0");
     Reading<List<JsonObject>> pods =
         switch (reader.listOfKind(everywhere, /* optional= */ true)) {
           case ReadResult.Found(JsonObject list) -> new Reading.Known<>(list.list("items").maps());

@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
@@ -13,6 +14,8 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
+import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import java.util.List;
 import java.util.TreeSet;
@@ -77,5 +80,35 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
                         new TreeSet<>()))
                 .of(ref))
         .isEqualTo(new ObjectLookup.KindUnknown());
+  }
+
+  @Test
+  void readsPodsOfANodeAndPriorityClassesAndQuotas() {
+    String node = environment.createReadyNode();
+    String other = environment.createReadyNode();
+    for (String host : List.of(other, node)) {
+      create(
+          "{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {nodeName: %s, containers: [{name: a, image: a}]}}"
+              .formatted(host, host));
+    }
+    create(
+        "{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {pods: 9}}}");
+
+    SchedulingQuery query =
+        new SchedulingQuery(List.of(), List.of(node), List.of("system-node-critical", "typo"));
+
+    // The pods come from the API server's cache.
+    SchedulingFacts facts =
+        await().until(() -> scheduling(query), read -> read.pod(environment.namespace(), node).isPresent());
+
+    assertThat(facts.pods().get(node)).hasSize(1);
+    assertThat(facts.missingPriorityClasses()).containsExactly("typo");
+    assertThat(facts.quotas())
+        .singleElement()
+        .matches(one -> one.map("metadata").has("name", "team"));
+  }
+
+  private void create(String yaml) {
+    environment.client().resource("---\n" + yaml).inNamespace(environment.namespace()).create();
   }
 }

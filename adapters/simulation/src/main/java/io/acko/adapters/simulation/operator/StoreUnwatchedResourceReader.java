@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, and no volume is
- * node-local.
+ * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, no volume is
+ * node-local, and there are no ResourceQuota objects.
  */
 final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;
@@ -79,7 +79,11 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
               .toList());
     }
     return new SchedulingFacts(
-        kubernetes.nodes().stream().map(kubernetes::nodeObject).toList(), matching, pods, Set.of());
+        kubernetes.nodes().stream().map(kubernetes::nodeObject).toList(),
+        matching,
+        pods,
+        Set.of(),
+        List.of());
   }
 
   private List<ObservedEvent> events(Uid object) {

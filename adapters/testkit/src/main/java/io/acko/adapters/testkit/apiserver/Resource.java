@@ -26,6 +26,7 @@ enum Resource {
   PROMETHEUS_RULES(ObjectKind.PROMETHEUS_RULE, Flag.VERSIONED_PUT),
   CLAIMS("v1", Kinds.PVC, "persistentvolumeclaims", Flag.RETURNED),
   SECRETS("v1", Kinds.SECRET, "secrets"),
+  QUOTAS("v1", "ResourceQuota", "resourcequotas"),
   EVENTS("v1", Kinds.EVENT, "events"),
   LEASES("coordination.k8s.io/v1", "Lease", "leases", Flag.VERSIONED_PUT, Flag.MADE_BY_PUT),
   NAMESPACES("v1", "Namespace", "namespaces", Flag.GLOBAL),
