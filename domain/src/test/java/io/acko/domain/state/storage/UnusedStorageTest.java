@@ -3,9 +3,9 @@ package io.acko.domain.state.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
-import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedObject;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ class UnusedStorageTest {
           """)
   void onlyThoseThatNeitherHadNorAwaitData(
       boolean deleted, String phase, String spec, String labels) {
-    TestCluster cluster = TestCluster.stable(Clusters.persistent(1)).withPvcs();
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(2)).withPvcs();
     ObservedObject pvc = ClusterPvcs.of(cluster.observed()).all().getFirst().object();
     JsonObject metadata = pvc.body().map("metadata");
     JsonObject body =

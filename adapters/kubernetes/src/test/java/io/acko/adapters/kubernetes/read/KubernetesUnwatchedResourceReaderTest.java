@@ -99,7 +99,10 @@ class KubernetesUnwatchedResourceReaderTest extends UnwatchedResourceReaderContr
 
     // The pods come from the API server's cache.
     SchedulingFacts facts =
-        await().until(() -> scheduling(query), read -> read.pod(environment.namespace(), node).isPresent());
+        await()
+            .until(
+                () -> scheduling(query),
+                read -> read.pod(environment.namespace(), node).isPresent());
 
     assertThat(facts.pods().get(node)).hasSize(1);
     assertThat(facts.missingPriorityClasses()).containsExactly("typo");
