@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public final class SupersededStorage {
   /** Followed by the hash of the configuration. The value has its namespaces. */
-  private static final String PREFIX = "acko.io/superseded-";
+  private static final String PREFIX = "superseded.acko.io/";
 
   private SupersededStorage() {}
 

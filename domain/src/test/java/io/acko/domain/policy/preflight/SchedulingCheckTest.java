@@ -220,7 +220,11 @@ class SchedulingCheckTest {
                     selector, selector.toString().contains("east") ? Set.of("d") : Set.of()));
     SchedulingFacts facts =
         new SchedulingFacts(
-            NODES.stream().map(SchedulingCheckTest::node).toList(), matching, pods, Set.of("typo"), quotas);
+            NODES.stream().map(SchedulingCheckTest::node).toList(),
+            matching,
+            pods,
+            Set.of("typo"),
+            quotas);
     UnwatchedResources read =
         new UnwatchedResources(
             new TreeMap<>(),

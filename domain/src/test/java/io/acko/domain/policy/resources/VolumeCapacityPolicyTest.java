@@ -31,14 +31,14 @@ class VolumeCapacityPolicyTest {
   })
   void onlyALargerFileWaitsForItsVolume(
       String filesize, String capacity, String condition, int minutes, boolean waits) {
-    TestCluster cluster = TestCluster.stable(1).withSpec(spec("2Gi", "1G"));
+    TestCluster cluster = TestCluster.stable(spec("2Gi", "1G"));
 
     assertThat(waits(cluster, filesize, capacity, condition, minutes)).isEqualTo(waits);
   }
 
   @Test
   void resizeThatFailsAfterTheConfigMapWasWrittenStopsTheRollout() {
-    TestCluster cluster = TestCluster.stable(1).withSpec(spec("10Gi", "8G"));
+    TestCluster cluster = TestCluster.stable(spec("10Gi", "8G"));
     cluster.status(Statuses.applied(cluster.status(), spec("2Gi", "1G").document()));
 
     assertThat(waits(cluster, "8G", "2Gi", "NodeResizeError", 9)).isTrue();

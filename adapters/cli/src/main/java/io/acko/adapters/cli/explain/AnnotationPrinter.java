@@ -3,18 +3,23 @@ package io.acko.adapters.cli.explain;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 
 /** Prints the description of an annotation, a label or a finalizer of the operator. */
 final class AnnotationPrinter {
   private static final String PREFIX = "acko.io/";
-  private static final String PREFLIGHT_PREFIX = "preflight." + PREFIX;
+
+  /** The entries that stand for every name with their prefix. */
+  private static final Map<String, String> PATTERNS =
+      Map.of("preflight." + PREFIX, "FILE", "superseded." + PREFIX, "HASH");
 
   private AnnotationPrinter() {}
 
   /** Prints the description. The prefix may be omitted. Returns false if the name is unknown. */
   static boolean print(String name, TextWriter writer) {
-    String key = name.startsWith(PREFLIGHT_PREFIX) ? PREFLIGHT_PREFIX + "FILE" : qualified(name);
+    String prefix = name.substring(0, name.indexOf('/') + 1);
+    String key = PATTERNS.containsKey(prefix) ? prefix + PATTERNS.get(prefix) : qualified(name);
     String[] entry = entries().getProperty(key, "").split(" \\| ", 2);
     if (entry.length < 2) {
       return false;
