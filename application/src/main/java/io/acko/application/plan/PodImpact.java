@@ -3,7 +3,8 @@ package io.acko.application.plan;
 import java.util.List;
 
 /**
- * The final effect of a change on one pod.
+ * The effect of a change on one pod. A pod that changes before a hibernation or after a resume has
+ * two, in that order.
  *
  * @param why the reasons, one clause each
  */

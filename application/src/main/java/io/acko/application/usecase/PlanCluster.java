@@ -20,9 +20,11 @@ import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.reconcile.ReconcileTimeouts;
 import io.acko.application.reconcile.RuntimeConfigReader;
+import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -140,7 +142,7 @@ public final class PlanCluster {
     Optional<Failure> rejection =
         next.mode() instanceof ReconcileMode.Invalid(Failure failure)
             ? Optional.of(failure)
-            : after.rejection();
+            : after.rejection().or(() -> rejectionAfterResume(next.observed().resource()));
     RolloutForecast forecast =
         rejection.isPresent()
             ? RolloutForecaster.withoutSteps(next)
@@ -164,6 +166,16 @@ public final class PlanCluster {
         pods,
         risks,
         forecast);
+  }
+
+  /** The reconciles of a resume do not compare the edits that wait with the stopped spec. */
+  private static Optional<Failure> rejectionAfterResume(ClusterResource inEffect) {
+    if (!inEffect.hasStoppedForHibernation()) {
+      return Optional.empty();
+    }
+    List<ValidationFinding> errors =
+        ValidatedSpec.of(inEffect.asRequested()).errors(/* running= */ true);
+    return errors.isEmpty() ? Optional.empty() : Optional.of(new Failure.InvalidSpec(errors));
   }
 
   private Optional<ReconcileDecision> then(

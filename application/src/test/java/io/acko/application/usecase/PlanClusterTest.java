@@ -14,6 +14,7 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.reconcile.FakeCommander;
 import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
 import io.acko.domain.TestPod;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.info.SetConfigCommand;
@@ -31,8 +32,10 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -330,6 +333,53 @@ class PlanClusterTest {
         .filteredOn(risk -> risk.type() == ChangeRisk.Type.DATA_LOSS)
         .extracting(ChangeRisk::where)
         .containsExactly("/opt/aerospike/smd", "namespace test");
+  }
+
+  @Test
+  void hibernatedClusterResumesAsItStoppedAndThenChanges() {
+    ClusterSpec stopped = Clusters.persistent(3);
+    ClusterSpec desired = ClusterSpec.read(image(stopped).document().with("size", JsonValue.of(2)));
+
+    ChangePreview preview = preview(hibernated(stopped), desired);
+
+    assertThat(preview.rejection()).isEmpty();
+    assertThat(preview.pods())
+        .extracting(pod -> pod.action() + " " + pod.pod())
+        .containsExactly(
+            "CREATE demo-0-0",
+            "CREATE demo-0-1",
+            "CREATE demo-0-2",
+            "RESTART demo-0-0",
+            "RESTART demo-0-1",
+            "REMOVE demo-0-2");
+  }
+
+  @Test
+  void editThatIsInvalidAfterTheResumeIsRejected() {
+    ClusterSpec stopped = Clusters.persistent(3);
+    JsonObject config = stopped.document().map("aerospikeConfig");
+    JsonObject renamed = service(config, "cluster-name", JsonValue.of("other"));
+
+    ChangePreview preview =
+        preview(
+            hibernated(stopped),
+            ClusterSpec.read(stopped.document().with("aerospikeConfig", renamed)));
+
+    assertThat(preview.next().mode()).isInstanceOf(ReconcileMode.Active.class);
+    assertThat(preview.rejection()).isPresent();
+  }
+
+  private static ObservedCluster hibernated(ClusterSpec spec) {
+    JsonObject request = JsonObject.build().put("hibernated", true).build();
+    TestCluster cluster =
+        TestCluster.stable(spec)
+            .withPvcs()
+            .withSpec(ClusterSpec.read(spec.document().with("lifecycle", request)));
+    ScaleDowns.next(cluster, Duration.ofMinutes(2));
+    cluster.replicas("demo-0", 0);
+    cluster.podNames().forEach(cluster::without);
+    cluster.reconcile();
+    return cluster.observed();
   }
 
   private static ClusterSpec hibernated(String source) {

@@ -59,8 +59,14 @@ public record ValidatedSpec(
             findings.replaceAll(
                 one ->
                     isIntroduced(one, before, resource) ? one.withSeverity(Severity.ERROR) : one));
+    // During a resume, the edits that wait are not part of the update.
+    JsonObject inEffect = resource.spec().document();
+    ValidationInput update =
+        inEffect.equals(input.cluster().document())
+            ? input
+            : ValidationInputFactory.ofEffectiveSpec(resource.names(), inEffect);
     running
-        .map(before -> input.asUpdateOf(before, unusedRacks))
+        .map(before -> update.asUpdateOf(before, unusedRacks))
         .map(RuleCatalog::sinceLastApplied)
         .ifPresent(findings::addAll);
     return new ValidatedSpec(

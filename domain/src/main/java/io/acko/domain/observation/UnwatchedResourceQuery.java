@@ -83,11 +83,9 @@ public record UnwatchedResourceQuery(
             .toList();
     moving.forEach(
         pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
-    ClusterSpec spec = resource.spec();
+    // A hibernated cluster resumes with the addresses of the applied spec.
     boolean nodeAddresses =
-        ServerConfig.ofRacks(spec)
-            .flatMap(config -> config.injectedAddresses(spec).stream())
-            .anyMatch(AccessAddressSource::isReadFromNode);
+        resource.desiredAndAppliedSpecs().anyMatch(UnwatchedResourceQuery::advertisesNodeAddress);
     return new UnwatchedResourceQuery(
         forPrometheus(resource),
         !moving.isEmpty() || !volumes.isEmpty(),
@@ -95,6 +93,12 @@ public record UnwatchedResourceQuery(
         List.of(),
         nodeAddresses || needsZones(cluster),
         nodes);
+  }
+
+  private static boolean advertisesNodeAddress(ClusterSpec spec) {
+    return ServerConfig.ofRacks(spec)
+        .flatMap(config -> config.injectedAddresses(spec).stream())
+        .anyMatch(AccessAddressSource::isReadFromNode);
   }
 
   /**

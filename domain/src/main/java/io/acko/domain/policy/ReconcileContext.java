@@ -94,13 +94,18 @@ public record ReconcileContext(
                         /* specUnverified= */ false));
   }
 
-  /** Validates the spec, with any edits that wait for a resume; empty during deletion. */
+  /**
+   * Validates the spec; empty during deletion. An edit that waits for the resume is reported while
+   * the cluster is hibernated, but its conflict with the stopped spec does not block the resume.
+   */
   public ValidatedSpec validation() {
-    return resource().deleting()
-        ? new ValidatedSpec(List.of())
-        : cache.get(
-            new Computation.Validation(
-                resource().asRequested().withoutObservedState(), UnusedStorage.racks(observed())));
+    if (resource().deleting()) {
+      return new ValidatedSpec(List.of());
+    }
+    ClusterResource validated = isHibernating() ? resource().asRequested() : resource();
+    return cache.get(
+        new Computation.Validation(
+            validated.withoutObservedState(), UnusedStorage.racks(observed())));
   }
 
   /** Returns the replication factors that a node would start with from a ConfigMap. */

@@ -175,11 +175,6 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "hibernation would lose index definitions and UDFs, because pods with an older template do not store them on a PVC",
       "unset spec.lifecycle.hibernated, run acko restart and hibernate again, or set spec.validationPolicy.skipWorkDirValidate to accept the loss"),
-  RESUME_NOT_POSSIBLE(
-      "ResumeNotPossible",
-      Category.BLOCKED,
-      "with OrderedReady, a rack that still has several pods could not resume from hibernation",
-      "unset spec.lifecycle.hibernated until each rack has one pod"),
   INSUFFICIENT_NODES(
       "InsufficientNodes",
       Category.BLOCKED,

@@ -209,7 +209,6 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.NO_EPHEMERAL_DATA,
             SafetyCheck.DATA_PERSISTED,
             SafetyCheck.METADATA_PERSISTED,
-            SafetyCheck.RESUMABLE,
             SafetyCheck.MIN_TWO_NODES,
             SafetyCheck.VOLUMES_EXCLUSIVE,
             SafetyCheck.REPLICAS_COMPLETE,

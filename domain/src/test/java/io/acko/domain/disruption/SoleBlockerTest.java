@@ -201,14 +201,6 @@ class SoleBlockerTest {
     assertBlockedOnlyBy(SafetyCheck.METADATA_PERSISTED, cluster, hibernation(cluster));
   }
 
-  @Test
-  void orderedPodCreationBlocksHibernation() {
-    TestCluster cluster =
-        stable(Clusters.persistent(2), "{podSpec: {podManagementPolicy: OrderedReady}}");
-
-    assertBlockedOnlyBy(SafetyCheck.RESUMABLE, cluster, hibernation(cluster));
-  }
-
   private static void assertBlockedOnlyBy(
       SafetyCheck check, TestCluster cluster, DisruptionRequest request) {
     SafetyResult result = DisruptionGuard.check(cluster.safety(), request);

@@ -32,7 +32,6 @@ import static io.acko.domain.disruption.checks.SafetyCheck.REPLICAS_COMPLETE;
 import static io.acko.domain.disruption.checks.SafetyCheck.REPLICATION_FACTOR_UNCHANGED;
 import static io.acko.domain.disruption.checks.SafetyCheck.REPLICA_AVAILABLE;
 import static io.acko.domain.disruption.checks.SafetyCheck.RESTART_EFFECTIVE;
-import static io.acko.domain.disruption.checks.SafetyCheck.RESUMABLE;
 import static io.acko.domain.disruption.checks.SafetyCheck.SAME_CLUSTER_KEY;
 import static io.acko.domain.disruption.checks.SafetyCheck.SIZE;
 import static io.acko.domain.disruption.checks.SafetyCheck.STABLE;
@@ -154,8 +153,6 @@ final class Invariants {
     }
     if (effect.returns() == Returns.AS_SPECIFIED) {
       require(REPLICATION_FACTOR_UNCHANGED);
-    } else if (effect.returns() == Returns.ON_RESUME) {
-      require(RESUMABLE);
     }
   }
 

@@ -27,7 +27,6 @@ public final class LaterDisruption {
           SafetyCheck.NO_RECORDS_EVICTED,
           SafetyCheck.DATA_PERSISTED,
           SafetyCheck.METADATA_PERSISTED,
-          SafetyCheck.RESUMABLE,
           SafetyCheck.ENOUGH_CAPACITY);
 
   private final SafetyContext context;

@@ -282,19 +282,4 @@ final class PodChecks {
                 + String.join(", ", context.ignored())
                 + ", fewer than two Aerospike nodes are left to confirm that the cluster is stable");
   }
-
-  /**
-   * A cluster resumes with its current StatefulSets. Validation covers only the spec, which may
-   * already have fewer pods per rack.
-   */
-  static List<String> checkResumable(SafetyContext context) {
-    return context.topology().statefulSets().stream()
-        .filter(set -> OrderedPodCreation.applies(context.observed()) && set.replicas() > 1)
-        .map(
-            set ->
-                ("with OrderedReady, StatefulSet %s could not start its %d pods together on resume;"
-                        + " unset spec.lifecycle.hibernated until each rack has one pod")
-                    .formatted(set.name(), set.replicas()))
-        .toList();
-  }
 }

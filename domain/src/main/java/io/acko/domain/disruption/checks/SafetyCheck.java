@@ -112,8 +112,6 @@ public enum SafetyCheck {
   DATA_PERSISTED(Reason.DATA_NOT_PERSISTED, NamespaceHealthChecks::checkPersisted),
   /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */
   METADATA_PERSISTED(Reason.METADATA_NOT_PERSISTED, PodChecks::checkMetadataPersisted),
-  /** Every StatefulSet can start all its pods together, as a resume requires. */
-  RESUMABLE(Reason.RESUME_NOT_POSSIBLE, PodChecks::checkResumable),
 
   /** The pods that need no restart are Ready with all their containers. */
   UPDATED_PODS_READY(Reason.UPDATED_POD_NOT_READY, PodChecks::checkUpdatedPodsReady),

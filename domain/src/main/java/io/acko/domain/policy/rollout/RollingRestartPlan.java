@@ -124,19 +124,17 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Returns the next batch. Pods that will be scaled down are skipped. An up-to-date pod goes first
-   * and alone, because the outdated ones wait until it is Ready. Pods that lack a namespace follow,
-   * because another pod may hold its only replica so far. Next are pods that ran out of blocks,
-   * which can stall migrations and lack writes, and then pods that are not ready, so that a change
-   * that does not fix them affects no further pod.
+   * Returns the next batch. Pods that will be scaled down are skipped if possible. An up-to-date
+   * pod goes first and alone, because the outdated ones wait until it is Ready. Pods that lack a
+   * namespace follow, because another pod may hold its only replica so far. Next are pods that ran
+   * out of blocks, which can stall migrations and lack writes, and then pods that are not ready, so
+   * that a change that does not fix them affects no further pod.
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
         due.stream()
             .filter(
-                pod ->
-                    !safety.topology().isSurplus(pod.name())
-                        || wouldFallBelowMinClusterSize(observed))
+                pod -> !safety.topology().isSurplus(pod.name()) || mustRestartBeforeRemoval(pod))
             .sorted(
                 Comparator.comparing((ObservedPod pod) -> !safety.revisions().isCurrent(pod.name()))
                     .thenComparing(pod -> !NamespacePresence.lacksAny(observed, pod.name()))
@@ -158,6 +156,20 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
       batch = batch.subList(0, batch.size() - 1);
     }
     return batch;
+  }
+
+  /**
+   * Every disruption of another pod waits for one that serves but fails its readiness probe, so its
+   * turn to be removed might never come.
+   */
+  private boolean mustRestartBeforeRemoval(ObservedPod surplus) {
+    RackTopology topology = safety.topology();
+    boolean isRemovedNext =
+        due.stream().allMatch(pod -> topology.isSurplus(pod.name()))
+            && topology.statefulSets().stream()
+                .filter(set -> set.surplus() > 0)
+                .allMatch(set -> set.lastPod().equals(surplus.name()));
+    return wouldFallBelowMinClusterSize(observed) || (surplus.isJoining() && !isRemovedNext);
   }
 
   private boolean lacksRoomWithout(List<ObservedPod> pods) {

@@ -57,8 +57,10 @@ public final class HibernatedSpec {
   }
 
   private static boolean hasFailingPod(ObservedCluster observed, Instant now) {
+    // A container may exit with an error when its pod stops for the hibernation.
     boolean containerFails =
         observed.pods().stream()
+            .filter(pod -> !pod.terminating())
             .flatMap(pod -> pod.containers().problem().stream())
             .anyMatch(problem -> !problem.container().isEmpty());
     return containerFails

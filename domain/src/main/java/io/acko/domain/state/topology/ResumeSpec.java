@@ -50,6 +50,7 @@ final class ResumeSpec {
       concat(
           serverCures("aerospikeConfig."),
           serverCures(RACK + "aerospikeConfig."),
+          List.of(pvcSize("storage."), pvcSize(RACK + "storage.")),
           any(SERVER, "securityContext", "startupProbe", "readinessProbe", "livenessProbe"),
           any("podSpec.", "securityContext", "initContainers", "sidecars"),
           any("monitoring.", "exporterImage", "resources", "env"));
@@ -91,9 +92,16 @@ final class ResumeSpec {
             // A lower budget can evict records during the start.
             new Field(namespace + "indexes-memory-budget", ResumeSpec::isLargerBudget),
             // Only a namespace without files has this setting, and it starts empty.
-            new Field(
-                namespace + "storage-engine.data-size",
-                (stopped, requested) -> stopped.isPresent() && requested.isPresent())));
+            new Field(namespace + "storage-engine.data-size", ResumeSpec::isInBoth)));
+  }
+
+  /** A server aborts on a full file system. Validation rejects a smaller size. */
+  private static Field pvcSize(String storage) {
+    return new Field(storage + "volumes[name].source.persistentVolume.size", ResumeSpec::isInBoth);
+  }
+
+  private static boolean isInBoth(Optional<JsonValue> stopped, Optional<JsonValue> requested) {
+    return stopped.isPresent() && requested.isPresent();
   }
 
   private static List<Field> pvcDeletion(String storage) {

@@ -2,9 +2,11 @@ package io.acko.domain.policy.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
@@ -80,6 +82,43 @@ class ResumeAsStoppedTest {
     cluster.addPod("demo-0-1", 0, "ABA").restartContainer().server(ServerContainerState.RUNNING);
     cluster.reconcile();
     assertThat(file(cluster)).contains("indexes-memory-budget 3G");
+  }
+
+  @Test
+  void largerPvcIsACure() {
+    JsonObject volume = STOPPED.document().objects("storage", "volumes").findFirst().orElseThrow();
+    JsonObject larger = volume.overlaidBy(Doc.of("{source: {persistentVolume: {size: 99Gi}}}"));
+    JsonObject storage = STOPPED.document().map("storage").with("volumes", JsonArray.of(larger));
+    TestCluster cluster =
+        resumingWith(ClusterSpec.read(STOPPED.document().with("storage", storage)));
+    assertThat(cluster.reconcile().observed().spec().storage()).isEqualTo(STOPPED.storage());
+
+    cluster.pod("demo-0-1").failing(ABORTED).server(ServerContainerState.ENDED);
+
+    assertThat(cluster.reconcile().observed().spec().document().map("storage")).isEqualTo(storage);
+  }
+
+  @Test
+  void errorOfAStoppingPodAppliesNoCure() {
+    TestCluster cluster =
+        TestCluster.stable(STOPPED).withPvcs().withSpec(edited(STOPPED, HIBERNATED));
+    ScaleDowns.next(cluster, WHILE);
+    cluster.replicas("demo-0", 0);
+    cluster.pod("demo-0-1").failing(ABORTED).server(ServerContainerState.ENDED).terminating();
+
+    assertThat(inEffect(cluster, edited(DANGEROUS, HIBERNATED)).aerospikeConfig())
+        .isEqualTo(STOPPED.aerospikeConfig());
+  }
+
+  @Test
+  void nodeAddressesOfTheStoppedSpecAreRead() {
+    ClusterSpec external = edited(STOPPED, "{aerospikeNetworkPolicy: {accessType: hostExternal}}");
+    TestCluster cluster = hibernated().withUnappliedSpec(STOPPED);
+    assertThat(UnwatchedResourceQuery.of(cluster.observed()).nodeAddresses()).isFalse();
+
+    cluster.status(cluster.status().withAppliedSpec(external.document()));
+
+    assertThat(UnwatchedResourceQuery.of(cluster.observed()).nodeAddresses()).isTrue();
   }
 
   @Test

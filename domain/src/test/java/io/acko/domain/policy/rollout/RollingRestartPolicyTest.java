@@ -14,6 +14,7 @@ import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
@@ -66,6 +67,17 @@ class RollingRestartPolicyTest {
 
   private static Status truth(TestCluster cluster, ConditionType type) {
     return cluster.status().condition(type).map(Condition::status).orElse(Status.UNKNOWN);
+  }
+
+  @Test
+  void surplusPodThatNeverBecomesReadyIsRestartedBeforeThePodsThatWaitForIt() {
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(2)));
+    cluster.pod("demo-0-2").joining();
+
+    assertThat(ScaleDowns.next(cluster, Duration.ofMinutes(2)))
+        .filteredOn(WriteStep.RestartPod.class::isInstance)
+        .extracting(step -> step.target().name())
+        .containsExactly("demo-0-2");
   }
 
   @Test

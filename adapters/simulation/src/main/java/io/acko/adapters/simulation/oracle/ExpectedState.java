@@ -39,19 +39,19 @@ final class ExpectedState {
   private static final List<ObjectKind> NETWORK =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK_POLICY, ObjectKind.CILIUM_NETWORK_POLICY);
 
+  /** Of the fields that this class reads, those whose edits wait for a resume. */
+  private static final List<String> HELD =
+      List.of("size", "rackConfig", "aerospikeConfig", "monitoring", "podService");
+
   private final ObjectStore store;
   private final StoredObject cluster;
   private final ClusterSpec spec;
   private final ObjectNames names;
 
   ExpectedState(ObjectStore store, StoredObject cluster) {
-    this(store, cluster, spec(cluster));
-  }
-
-  private ExpectedState(ObjectStore store, StoredObject cluster, ClusterSpec spec) {
     this.store = store;
     this.cluster = cluster;
-    this.spec = spec;
+    this.spec = inEffect(cluster);
     this.names = names(cluster);
   }
 
@@ -64,6 +64,30 @@ final class ExpectedState {
             .map(TemplateSnapshot::spec)
             .orElse(JsonObject.EMPTY);
     return ClusterSpec.read(EffectiveSpec.of(cluster.spec(), template, names(cluster)));
+  }
+
+  /** A hibernated cluster keeps what its pods ran, apart from their metadata and the registry. */
+  private static ClusterSpec inEffect(StoredObject cluster) {
+    ClusterSpec requested = spec(cluster);
+    ClusterStatus status = cluster.clusterStatus();
+    if (!requested.lifecycle().isHibernated()
+        || status.operatorState().hibernation().isEmpty()
+        || status.appliedSpec().isEmpty()) {
+      return requested;
+    }
+    JsonObject stopped = status.appliedSpec().get();
+    JsonObject spec = requested.document();
+    for (String field : HELD) {
+      spec =
+          spec.without(field).overlaidBy(JsonObject.build().put(field, stopped.get(field)).build());
+    }
+    String image = stopped.text("image").orElseThrow();
+    return ClusterSpec.read(
+        tag(image).equals(tag(requested.image())) ? spec : spec.with("image", JsonValue.of(image)));
+  }
+
+  private static String tag(String image) {
+    return image.substring(image.lastIndexOf(':') + 1);
   }
 
   private static ObjectNames names(StoredObject cluster) {
@@ -91,10 +115,6 @@ final class ExpectedState {
 
   /** Returns the first difference from the desired state, if any. */
   Optional<String> firstDifference(IntPredicate lacksRoom) {
-    if (isHibernated() && cluster.clusterStatus().operatorState().hibernation().isPresent()) {
-      // Edits wait for the resume, where ResumeOracle compares the pods with those that stopped.
-      return resource().or(this::stopped).or(this::phase).or(this::members);
-    }
     return resource()
         .or(this::objects)
         .or(this::network)
@@ -103,20 +123,6 @@ final class ExpectedState {
         .or(() -> budget(lacksRoom))
         .or(this::phase)
         .or(this::members);
-  }
-
-  /** Requires the objects of the spec with which the cluster stopped, and no pods. */
-  private Optional<String> stopped() {
-    ClusterSpec applied = ClusterSpec.read(cluster.clusterStatus().appliedSpec().orElseThrow());
-    ExpectedState then = new ExpectedState(store, cluster, applied);
-    return then.objects().or(then::scaledToZero).or(then::pods);
-  }
-
-  private Optional<String> scaledToZero() {
-    return spec.racks().stream()
-        .filter(rack -> find(names.statefulSet(rack.id())).orElseThrow().replicas() > 0)
-        .findFirst()
-        .map(rack -> "rack " + rack.id() + " is not scaled to zero");
   }
 
   private Optional<String> members() {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class ConsentTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(15);
+  private static final long MEBIBYTE = 1 << 20;
   private static final String IMAGE = "aerospike:ce-8.1.2.0";
 
   private final SimulationEnvironment env =
@@ -88,6 +89,48 @@ class ConsentTest {
 
     spec.size(1).unschedulable(false).image(IMAGE);
     env.user().applySpec();
+
+    assertCompleted();
+  }
+
+  @ParameterizedTest(name = "preflight: {0}")
+  @ValueSource(booleans = {false, true})
+  void singleNodeTakesCorrectionsAroundItsHibernation(boolean preflight) {
+    spec.size(1).pvcs(true).preflight(preflight);
+    begin();
+    apply(spec.hibernated(true), ClusterPhase.HIBERNATED);
+    apply(spec.extraBytes(2 * MEBIBYTE), ClusterPhase.HIBERNATED);
+    apply(spec.extraBytes(MEBIBYTE).hibernated(false), ClusterPhase.COMPLETED);
+
+    apply(spec.hibernated(true), ClusterPhase.HIBERNATED);
+    apply(spec.registry(StoredObject.EMPTY_REGISTRY).hibernated(false), ClusterPhase.SCALING_UP);
+    apply(spec.registry(""), ClusterPhase.COMPLETED);
+
+    assertCompleted();
+  }
+
+  @Test
+  void smallerFilesAreRejectedButDoNotBlockTheResume() {
+    spec.size(1).pvcs(true);
+    begin();
+    apply(spec.hibernated(true), ClusterPhase.HIBERNATED);
+    apply(spec.extraBytes(-MEBIBYTE), ClusterPhase.BACKOFF_ACTIVE);
+
+    apply(spec.hibernated(false), ClusterPhase.BACKOFF_ACTIVE);
+    assertThat(status().operatorState().hibernation()).isEmpty();
+    assertThat(load.missing()).isZero();
+
+    apply(spec.extraBytes(0), ClusterPhase.COMPLETED);
+    assertCompleted();
+  }
+
+  @Test
+  void factorOfOneFollowsAnUpgradeAndPrecedesTheHibernation() {
+    spec.size(3).pvcs(true);
+    begin();
+
+    apply(spec.size(1).image(IMAGE).hibernated(true), ClusterPhase.HIBERNATED);
+    apply(spec.hibernated(false), ClusterPhase.COMPLETED);
 
     assertCompleted();
   }
@@ -168,6 +211,14 @@ class ConsentTest {
     env.user().allowDataLoss(List.of());
     env.engine().run(SETTLE_TIME);
     load.fill();
+  }
+
+  private void apply(SpecBuilder edited, ClusterPhase expected) {
+    env.user().applySpec();
+    env.engine().run(SETTLE_TIME.multipliedBy(2));
+    assertThat(status().phase())
+        .as("%s: %s", status().phaseReason(), edited.build())
+        .contains(expected);
   }
 
   private void assertCompleted() {

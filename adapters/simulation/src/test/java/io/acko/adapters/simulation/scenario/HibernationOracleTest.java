@@ -10,6 +10,7 @@ import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.Statuses;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.HibernationState;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +52,30 @@ class HibernationOracleTest {
     cluster.await(() -> cluster.load.acknowledged() > hibernated);
 
     assertScaleToZeroIsDetected();
+  }
+
+  @Test
+  @Tag("full")
+  void detectsResumeWithAnotherServerVersion() {
+    String image = "aerospike:ce-8.1.2.0";
+    cluster.start();
+    cluster.hibernate();
+    env.operator()
+        .injectedBug(
+            InjectedBugs.alteringStatus(
+                status ->
+                    status.withAppliedSpec(
+                        status.appliedSpec().orElseThrow().with("image", JsonValue.of(image)))));
+
+    cluster.spec().image(image);
+    cluster.setHibernated(true);
+    env.engine().run(Duration.ofMinutes(1));
+    cluster.setHibernated(false);
+    cluster.await(() -> env.user().pods().size() == cluster.spec().size());
+
+    assertThat(cluster.oracles.violations().all())
+        .extracting(OracleViolation::oracle)
+        .contains("ResumeOracle");
   }
 
   private void assertScaleToZeroIsDetected() {
