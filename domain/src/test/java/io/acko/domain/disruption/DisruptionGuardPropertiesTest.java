@@ -183,7 +183,7 @@ class DisruptionGuardPropertiesTest {
 
   /**
    * Shows that every check can fail. The exceptions are covered by the guard, rolling restart, lost
-   * pod, stop-writes, hold and mutating admission tests.
+   * pod, stop-writes, hold, refill and mutating admission tests.
    */
   @Test
   @Tag("full")
@@ -217,6 +217,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.LOSS_HISTORY_KNOWN,
             SafetyCheck.ISOLATED_NODE_EMPTY,
             SafetyCheck.ENOUGH_NODES,
+            SafetyCheck.OTHERS_HOLD_RECORDS,
             SafetyCheck.HOLD_PREPARED);
   }
 
