@@ -62,7 +62,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     if (revisions.outdated().isEmpty()) {
       return Optional.empty();
     }
-    return observed.resource().appliedSpec().flatMap(applied -> of(observed, applied, revisions));
+    // A cluster that was never Ready has no applied spec, so its first one counts as superseded.
+    return of(observed, observed.resource().appliedSpec().orElse(observed.spec()), revisions);
   }
 
   private static Optional<DynamicConfigPlan> of(

@@ -19,6 +19,7 @@ class MistakeTest {
           CREATION | webhook | racks: spec.rackConfig.racks[1].id = 22
           HIBERNATION | resumes with it | racks: spec.rackConfig.racks[1].id = 22
           CREATION | webhook | storage: spec.storage.volumes[0].aerospike.path = "/opt/aerospike/dtaa"
+          CREATION | two nodes | plain: spec.aerospikeConfig.service.migrate-threads = 0
           """)
   void revertEndsReady(String moment, String flags, String edit) {
     ChoiceScript choices =
