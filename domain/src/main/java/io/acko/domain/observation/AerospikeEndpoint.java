@@ -12,6 +12,9 @@ public record AerospikeEndpoint(String pod, String host, int port, Optional<Inte
   public static final String CONNECTION_CLOSED =
       "the server closed the connection without a response";
 
+  /** The reason of an unknown reading if no server listens, as during a cold start. */
+  public static final String CONNECTION_REFUSED = "connection refused";
+
   /** Creates an endpoint without an admin port. */
   public AerospikeEndpoint(String pod, String host, int port) {
     this(pod, host, port, Optional.empty());

@@ -2,9 +2,13 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
@@ -17,6 +21,21 @@ class DisruptionStateTrackerTest {
 
   private static PersistedOperatorState follow(TestCluster cluster) {
     return DisruptionStateTracker.update(cluster.observed(), cluster.now());
+  }
+
+  @Test
+  void remainingRackIsNotStableAfterTheOtherStatefulSetWasDeleted() {
+    JsonObject racks = Doc.of("{rackConfig: {racks: [{id: 1}, {id: 2}]}}");
+    TestCluster twoRacks =
+        TestCluster.stable(ClusterSpec.read(TestCluster.spec(4).document().overlaidBy(racks)));
+    twoRacks.withoutObject(twoRacks.observed().names().statefulSet(2));
+    twoRacks.without("demo-2-0").without("demo-2-1").joined("B0B");
+
+    DisruptionState state =
+        DisruptionStateTracker.update(twoRacks.observed(), twoRacks.now()).disruption();
+
+    assertThat(state.lastStable().orElseThrow().pods()).hasSize(4);
+    assertThat(state.lostNodes()).containsOnlyKeys("demo-2-0", "demo-2-1");
   }
 
   @Test

@@ -6,9 +6,12 @@ import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,7 +156,7 @@ final class PodChecks {
   }
 
   static List<String> checkOtherPodsReady(SafetyContext context) {
-    List<String> failures = new ArrayList<>();
+    List<String> failures = new ArrayList<>(deletedRacks(context));
     for (String name : context.members()) {
       Optional<ObservedPod> pod = context.pod(name);
       if (pod.isEmpty()) {
@@ -171,6 +174,21 @@ final class PodChecks {
       }
     }
     return failures;
+  }
+
+  /** The members of a deleted StatefulSet are in no topology, but may hold the only replicas. */
+  private static List<String> deletedRacks(SafetyContext context) {
+    Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
+    if (stable.isEmpty()) {
+      return List.of();
+    }
+    ObjectNames names = context.observed().names();
+    return context.spec().racks().stream()
+        .map(Rack::id)
+        .filter(rack -> context.topology().forRack(rack).isEmpty())
+        .filter(rack -> stable.get().pods().containsKey(names.pod(rack, 0)))
+        .map(rack -> "StatefulSet " + names.statefulSet(rack).name() + " was deleted with its pods")
+        .toList();
   }
 
   /**

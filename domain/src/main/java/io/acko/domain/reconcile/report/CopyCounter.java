@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
@@ -221,16 +222,25 @@ final class CopyCounter {
         .toList();
   }
 
-  private static boolean mayHaveServed(ObservedPod pod, StableClusterSnapshot stable) {
+  private boolean mayHaveServed(ObservedPod pod, StableClusterSnapshot stable) {
     return switch (pod.server()) {
       case READY, JOINING -> true;
-      case RUNNING -> isSameRun(pod, stable);
+      case RUNNING -> isSameRun(pod, stable) || !isKnownToBeStarting(pod);
       // A former member has started, so this state comes from an outdated cache.
       case ABSENT -> pod.uid().equals(stable.pods().get(pod.name()));
       // A machine that the other nodes, the operator and Kubernetes have all lost counts as
       // stopped.
       case ENDED, UNKNOWN -> false;
     };
+  }
+
+  /** A starting server refuses connections or has no map. One that is cut off may serve. */
+  private boolean isKnownToBeStarting(ObservedPod pod) {
+    return observed
+        .node(pod.name())
+        .unknownReason()
+        .map(AerospikeEndpoint.CONNECTION_REFUSED::equals)
+        .orElse(true);
   }
 
   /** A server knows only whether it has files. Each pod runs the applied or the desired volumes. */

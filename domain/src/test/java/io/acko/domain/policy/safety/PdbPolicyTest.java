@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -176,7 +177,9 @@ class PdbPolicyTest {
   @Test
   @Tag("full")
   void blocksEvictionsOnceForWholeRollout() {
-    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(3)));
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.status(Statuses.applied(cluster.status(), TestCluster.spec(3).document()));
+    cluster.withSpec(TestCluster.changed(TestCluster.spec(3)));
     List<String> reported = new ArrayList<>();
     int taken = 0;
     for (int second = 0; second < 80; second++) {

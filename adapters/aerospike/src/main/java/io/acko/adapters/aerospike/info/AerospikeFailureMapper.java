@@ -24,7 +24,7 @@ final class AerospikeFailureMapper {
       case InvalidResponseException unusable -> text(unusable);
       case SocketTimeoutException _, CancellationException _ ->
           "no response within " + timeout.toMillis() + " ms";
-      case ConnectException refused -> "connection refused: " + text(refused);
+      case ConnectException _ -> AerospikeEndpoint.CONNECTION_REFUSED;
       case UnknownHostException unknown -> "unknown host " + text(unknown);
       case NoRouteToHostException _ -> "no route to host";
       case InterruptedException _ -> "interrupted";

@@ -298,7 +298,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private Reading<UnaryOperator<String>> reach(AerospikeEndpoint node, Duration within) {
     Optional<StoredObject> pod = listening(node);
     if (pod.isEmpty()) {
-      return new Reading.Unknown<>("connection refused");
+      return new Reading.Unknown<>(AerospikeEndpoint.CONNECTION_REFUSED);
     }
     Running asked = running.get(pod.get().uid().text());
     Duration waits = queue.apply(pod.get());

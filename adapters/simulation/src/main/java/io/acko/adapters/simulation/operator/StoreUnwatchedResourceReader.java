@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
@@ -20,7 +21,6 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   }
 
   private SchedulingFacts scheduling(SchedulingQuery query) {
-    Map<JsonObject, Set<String>> matching = new LinkedHashMap<>();
+    Map<JsonObject, Set<String>> matching = new TreeMap<>(Comparator.comparing(JsonPrinter::print));
     query
         .selectors()
         .forEach(selector -> matching.put(selector, kubernetes.nodesMatching(selector)));

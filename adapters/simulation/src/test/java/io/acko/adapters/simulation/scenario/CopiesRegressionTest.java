@@ -16,7 +16,8 @@ class CopiesRegressionTest {
     "an outdated cache shows an isolated server as never started, swarm, 1001565",
     "a rebalance drops replicas before the status is written, short, 1001340",
     "an nsup cycle precedes the rebalance to a lower factor, short, 1001391",
-    "a node is split off while another is drained, short, 1200154"
+    "a node is split off while another is drained, short, 1200154",
+    "a replacement is cut off before it is ready, swarm, 1302106"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
