@@ -56,7 +56,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           "CRITICAL \\((drv[_-]\\w+|storage|flat|record|index|sindex|smd|arenax|xmem|alloc"
               + "|hardware|os)\\)"
               + "|(?i:no space left|quota exceeded|input/output error|already in use"
-              + "|allocate|out of memory|file descriptors|too many open files"
+              + "|allocate|out of memory|too many open files"
               + "|best-practices|can't connect to"
               + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
 
@@ -144,9 +144,9 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
     // The output of a user's container may contain secrets.
     String cause = QUOTED.contains(container) ? cause(message) : "";
     String text = "CrashLoopBackOff: " + where + (cause.isEmpty() ? "" : ": " + cause);
-    Optional<Reason> storage = StorageFailures.in(cause);
-    if (storage.isPresent()) {
-      return new PodProblem(FailureReason.CONTAINER_CRASHED, storage.get(), container, text);
+    Optional<Reason> known = StartFailures.in(cause);
+    if (known.isPresent()) {
+      return new PodProblem(FailureReason.CONTAINER_CRASHED, known.get(), container, text);
     }
     boolean rejected =
         container.equals(ObjectNames.SERVER_CONTAINER)
@@ -161,7 +161,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
 
   /** Returns whether a server with a problem of this cause may have failed on its stored data. */
   public static boolean mayDependOnData(Reason cause) {
-    return StorageFailures.includes(cause)
+    return (StartFailures.includes(cause) && cause != Reason.OPEN_FILE_LIMIT_TOO_LOW)
         || cause == Reason.OOM_KILLED
         || cause == Reason.CONTAINER_CRASHED;
   }

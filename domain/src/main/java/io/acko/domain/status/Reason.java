@@ -330,6 +330,11 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "the server aborted because it cannot read or write a file or device",
       "check the disk and the kernel log of the Kubernetes node; deleting the pod's PVC and then the pod replaces the volume, but loses the records that no other pod has"),
+  OPEN_FILE_LIMIT_TOO_LOW(
+      "OpenFileLimitTooLow",
+      Category.POD,
+      "the server does not start, because its container may open fewer files than proto-fd-max",
+      "lower service.proto-fd-max in spec.aerospikeConfig to below the limit in the message, or raise the container runtime's hard limit of open files"),
   CONTAINER_CRASHED(
       "ContainerCrashed",
       Category.POD,
@@ -674,7 +679,7 @@ public enum Reason implements ApiEnum {
       "UsageUnknown",
       Category.WAITING,
       "it is not known yet whether the records fit during a change",
-      "wait; if it persists, repair the Aerospike node named in the message"),
+      "wait, or make the change that the message proposes; if the usage of an Aerospike node stays unknown, repair that node"),
   HOLD_NOT_PREPARED(
       "HoldNotPrepared",
       Category.WAITING,

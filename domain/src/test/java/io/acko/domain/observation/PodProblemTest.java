@@ -68,6 +68,16 @@ class PodProblemTest {
   }
 
   @Test
+  void openFileLimitHasItsCauseAndPermitsNoRefill() {
+    PodProblem problem =
+        server(
+            "CRITICAL (config): (cfg.c:4783) 10000 system file descriptors not enough, config specified 15000");
+
+    assertThat(problem.cause()).isEqualTo(Reason.OPEN_FILE_LIMIT_TOO_LOW);
+    assertThat(PodProblem.mayDependOnData(problem.cause())).isFalse();
+  }
+
+  @Test
   void failureOfServerThatHasStartedBeforeIsNoRejection() {
     assertThat(server(UNKNOWN).reason()).isEqualTo(FailureReason.CONTAINER_CRASHED);
   }

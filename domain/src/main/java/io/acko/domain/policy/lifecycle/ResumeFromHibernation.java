@@ -6,6 +6,8 @@ import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Tracks a resuming cluster until all its Aerospike nodes form one stable cluster. */
@@ -35,6 +38,17 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
    * A dynamic configuration run ID that matches no container run, so the pod counts as outdated.
    */
   private static final String NO_RUN = "none";
+
+  /** The failures whose action works during a resume and keeps the pod's records. */
+  private static final Set<Reason> CURABLE =
+      Set.of(
+          Reason.OPEN_FILE_LIMIT_TOO_LOW,
+          Reason.INDEX_EXCEEDS_MEMORY,
+          Reason.OOM_KILLED,
+          Reason.VOLUME_OUT_OF_SPACE,
+          Reason.VOLUME_NOT_WRITABLE,
+          Reason.METADATA_DAMAGED,
+          Reason.IMAGE_PULL_FAILED);
 
   PolicyResult evaluate() {
     List<String> missing = MinClusterSize.missing(context.observed(), hibernation);
@@ -109,24 +123,52 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private String remedy(List<String> missing) {
-    return missing.stream()
-        .flatMap(name -> context.observed().pod(name).stream())
-        .filter(ObservedPod::isFailing)
-        .findFirst()
-        .map(
-            pod ->
-                "; "
-                    + PendingPods.remedy(pod)
-                    + ", or resume without its records; "
-                    + DataLossOverride.of(context.resource())
-                        .hint(new ServerConfig(context.spec().aerospikeConfig()).namespaceNames()))
-        .orElse("");
+    List<ObservedPod> failing =
+        missing.stream()
+            .flatMap(name -> context.observed().pod(name).stream())
+            .filter(ObservedPod::isFailing)
+            .toList();
+    if (failing.isEmpty()) {
+      return "";
+    }
+    String repair = "; " + PendingPods.remedy(failing.getFirst());
+    DataLossOverride override = DataLossOverride.of(context.resource());
+    // Only this message has the ID of the change, so a user who tries to consent always gets it.
+    if (override.value().isEmpty() && !mayNeedDataLoss(missing)) {
+      return repair;
+    }
+    return repair
+        + ", or resume without its records; "
+        + override.hint(new ServerConfig(context.spec().aerospikeConfig()).namespaceNames());
+  }
+
+  /**
+   * Consent gives up every failing pod, so it is not proposed while one has a cure that keeps its
+   * records. Several servers that all fail probably share a cause, unless their storage is damaged.
+   */
+  private boolean mayNeedDataLoss(List<String> missing) {
+    // A failure counts during the kubelet's next attempt too, so that the message stays the same.
+    List<Reason> causes =
+        missing.stream()
+            .flatMap(name -> context.observed().pod(name).stream())
+            .filter(pod -> !PendingPods.isCured(context.observed(), pod))
+            .flatMap(pod -> pod.containers().problem().stream())
+            .map(PodProblem::cause)
+            .toList();
+    if (causes.stream().anyMatch(CURABLE::contains)) {
+      return false;
+    }
+    int members = hibernation.memberPods().size();
+    return members == 1
+        || causes.size() < members
+        || causes.stream().allMatch(StartFailures::includes);
   }
 
   private String describe(String name) {
     return context
         .observed()
         .pod(name)
+        .filter(pod -> !PendingPods.isCured(context.observed(), pod))
         .flatMap(ObservedPod::problem)
         .map(problem -> name + " (" + problem + ")")
         .orElse(name);

@@ -15,7 +15,7 @@ import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
-import io.acko.domain.observation.StorageFailures;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Category;
@@ -86,7 +86,7 @@ final class ChangeProblems {
                 pod ->
                     !pod.awaitsNode()
                         || PendingPods.severityOfWait(pod, input.now()) != Problem.Severity.INFO)
-            .filter(pod -> pod.problem().isPresent())
+            .filter(pod -> pod.problem().isPresent() && !PendingPods.isCured(input.observed(), pod))
             .toList();
     if (failed.isEmpty()) {
       return Optional.empty();
@@ -106,7 +106,7 @@ final class ChangeProblems {
     }
     Reason cause = first.containers().problem().orElseThrow().cause();
     boolean notCausedBySpec =
-        StorageFailures.includes(cause)
+        StartFailures.includes(cause)
             || (PodProblem.mayDependOnData(cause) && PodFailures.hasRun(input.observed(), first));
     return Optional.of(
         notCausedBySpec

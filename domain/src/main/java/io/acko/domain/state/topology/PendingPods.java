@@ -10,6 +10,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.ObjectKind;
@@ -113,8 +114,7 @@ public final class PendingPods {
                       .map(text -> problem(Reason.KUBERNETES_NODE_DOWN, pod.name(), text)))
           .or(() -> closesConnections(pod))
           .or(() -> hung(pod))
-          .or(() -> failure(pod, now))
-          .or(() -> pending(pod, now))
+          .or(() -> failureOrWait(pod, now))
           .ifPresent(all::add);
     }
     for (RackStatefulSet set : topology.statefulSets()) {
@@ -179,6 +179,27 @@ public final class PendingPods {
         .map(stable -> stable.storage().containers().get(pod.name()))
         .filter(run -> pod.containers().containerRunId().equals(Optional.of(run)))
         .isPresent();
+  }
+
+  /**
+   * Returns whether the pod's problem is a failed start of a server that now responds. The pod
+   * keeps it until it is ready, which includes migrations, but its cure must not be repeated. Other
+   * crashes are still reported, because a successful start does not show that their cause is gone.
+   */
+  public static boolean isCured(ObservedCluster observed, ObservedPod pod) {
+    return pod.isServerStarted()
+        && observed.node(pod.name()).known().isPresent()
+        && pod.containers()
+            .problem()
+            .filter(found -> found.container().equals(ObjectNames.SERVER_CONTAINER))
+            .filter(found -> StartFailures.includes(found.cause()))
+            .isPresent();
+  }
+
+  private Optional<Problem> failureOrWait(ObservedPod pod, Instant now) {
+    return isCured(observed, pod)
+        ? Optional.empty()
+        : failure(pod, now).or(() -> pending(pod, now));
   }
 
   private Optional<Problem> failure(ObservedPod pod, Instant now) {

@@ -8,8 +8,10 @@ import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
@@ -24,6 +26,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HibernationPolicyTest {
   private static final Duration WHILE = Duration.ofMinutes(2);
@@ -172,6 +176,46 @@ class HibernationPolicyTest {
     assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_UP);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3, 1, (config): 10000 system file descriptors not enough, false",
+    "3, 3, (config): 10000 system file descriptors not enough, false",
+    "3, 1, (as): unknown failure, true",
+    "3, 3, (as): unknown failure, false",
+    "3, 3, (drv_ssd): bad device-id, true",
+    "1, 1, (drv_ssd): bad device-id, true",
+    "1, 1, (as): unknown failure, true",
+    "1, 1, (config): 10000 system file descriptors not enough, false"
+  })
+  void failedResumeProposesDataLossOnlyWithoutABetterCure(
+      int size, int failing, String log, boolean proposed) {
+    ClusterSpec spec = size == 1 ? singlePod() : Clusters.persistent(size);
+    TestCluster cluster = sleeping(spec);
+    cluster.withUnappliedSpec(spec).reconcile();
+    for (int i = 0; i < size; i++) {
+      cluster.addPod("demo-0-" + i, 0, "ABA").on("worker-" + i);
+    }
+    for (int i = 0; i < failing; i++) {
+      cluster
+          .pod("demo-0-" + i)
+          .server(ServerContainerState.ENDED)
+          .failing(
+              PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 1, "CRITICAL " + log));
+    }
+
+    ScaleDowns.next(cluster, WHILE);
+
+    String message = condition(cluster, ConditionType.DISRUPTION_BLOCKED).message();
+    assertThat(message).contains("fix demo-0-0");
+    assertThat(message.contains("allow-data-loss")).as(message).isEqualTo(proposed);
+
+    ScaleDowns.next(cluster.annotate("acko.io/allow-data-loss", "true"), WHILE);
+
+    assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).message())
+        .as("the command is shown on request")
+        .contains("allow-data-loss=test@");
+  }
+
   /** Otherwise a late pod would keep the raised min-cluster-size after the resume has ended. */
   @Test
   void overrideStillWaitsForStartingPods() {
@@ -289,14 +333,27 @@ class HibernationPolicyTest {
 
   /** Returns a hibernated cluster whose PVCs have cascadeDelete. */
   private static TestCluster sleeping(int size) {
-    TestCluster cluster = TestCluster.stable(Clusters.persistent(size)).withPvcs();
-    cluster.withSpec(hibernated(size));
+    return sleeping(Clusters.persistent(size));
+  }
+
+  private static TestCluster sleeping(ClusterSpec spec) {
+    TestCluster cluster = TestCluster.stable(spec).withPvcs();
+    cluster.withSpec(hibernated(spec));
     ScaleDowns.next(cluster, WHILE);
     cluster.replicas("demo-0", 0);
     cluster.podNames().forEach(cluster::without);
     ScaleDowns.next(cluster, WHILE);
-    assertThat(claims(cluster)).isEqualTo(size);
+    assertThat(claims(cluster)).isEqualTo(spec.size());
     return cluster;
+  }
+
+  private static ClusterSpec singlePod() {
+    JsonObject spec = Clusters.persistent(1).document();
+    JsonObject config = spec.map("aerospikeConfig");
+    JsonObject namespace =
+        config.list("namespaces").maps().getFirst().with("replication-factor", JsonValue.of(1));
+    return ClusterSpec.read(
+        spec.with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace))));
   }
 
   private static void comesBack(TestCluster cluster) {

@@ -130,6 +130,26 @@ class IncidentTest {
   }
 
   @Test
+  void dropsTheCureOfAFailedStartOnceTheServerResponds() {
+    headline();
+    cluster
+        .pod(POD)
+        .server(ServerContainerState.RUNNING)
+        .failing(exit("Error", 134, "CRITICAL (smd): invalid file 'sindex.smd'"))
+        .restartContainer()
+        .unreachable();
+    assertThat(headline().shown()).extracting(Problem::reason).contains(Reason.METADATA_DAMAGED);
+
+    cluster.pod(POD).joining();
+    cluster.joined("BAB");
+    headline();
+
+    assertThat(cluster.observed().pod(POD).orElseThrow().problem()).isPresent();
+    assertThat(cluster.status().phaseReason() + cluster.status().problems())
+        .doesNotContain("sindex.smd", "remove the file");
+  }
+
+  @Test
   void namesTheConnectionLimitIfAServerClosesConnections() {
     ObservedCluster observed =
         cluster

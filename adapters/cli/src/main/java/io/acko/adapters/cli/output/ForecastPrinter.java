@@ -5,6 +5,7 @@ import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
 import io.acko.application.plan.PlannedHold;
+import io.acko.application.plan.PodImpact;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
@@ -140,6 +141,9 @@ final class ForecastPrinter {
     if (preview.forecast().steps().known().isEmpty()) {
       clauses.add("without the usage, a wait for room or an eviction cannot be ruled out");
     }
+    if (preview.verdict() == PlanVerdict.WOULD_PROCEED && schedulesPods()) {
+      clauses.add("scheduling and quotas were not checked");
+    }
     if (!preview.forecast().holds().isEmpty()) {
       clauses.add("migrations are held, so some records lack a replica while a pod is away");
     }
@@ -162,6 +166,13 @@ final class ForecastPrinter {
       case COULD_LOSE_DATA -> "COULD LOSE DATA";
       case ERROR -> "WOULD BE REJECTED";
     };
+  }
+
+  private boolean schedulesPods() {
+    return preview.pods().stream()
+        .map(PodImpact::action)
+        .anyMatch(
+            action -> action == PodImpact.Action.CREATE || action == PodImpact.Action.RESTART);
   }
 
   private boolean has(ChangeRisk.Type type) {

@@ -68,6 +68,17 @@ class PlanAgreementTest {
   }
 
   @Test
+  void verdictOfARestartSaysThatSchedulingIsNotChecked() {
+    start(3, 30);
+    assertThat(printed(plan())).contains("would proceed").doesNotContain("quotas");
+
+    spec.image(IMAGE);
+
+    assertThat(printed(plan()))
+        .containsSubsequence("would proceed", "scheduling and quotas were not checked");
+  }
+
+  @Test
   void restartWithoutRoomHoldsMigrations() {
     start(3, 55);
     spec.image(IMAGE);

@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The ways in which a server aborts because of its volumes or their content, by its CRITICAL log
- * line (server 8.1.2). The action of each reason is the cure. None follows from the spec alone.
+ * The ways in which a server aborts because of its volumes, their content or the limits of its
+ * Kubernetes node, by its CRITICAL log line (server 8.1.2). The action of each reason is the cure.
+ * None follows from the spec alone.
  */
-public final class StorageFailures {
+public final class StartFailures {
   private static final String DRIVER = "drv[_-]\\w+";
   private static final String FILES = DRIVER + "|smd|udf|as";
 
@@ -39,11 +40,12 @@ public final class StorageFailures {
               Reason.INDEX_EXCEEDS_MEMORY,
               DRIVER,
               "hit stop-writes limit|can't add record to index"),
-          row(Reason.METADATA_DAMAGED, "smd", "invalid file"));
+          row(Reason.METADATA_DAMAGED, "smd", "invalid file"),
+          row(Reason.OPEN_FILE_LIMIT_TOO_LOW, "config", "system file descriptors not enough"));
 
   private record Row(Reason reason, Pattern line) {}
 
-  private StorageFailures() {}
+  private StartFailures() {}
 
   /** Returns whether the reason is one of these failures. */
   public static boolean includes(Reason reason) {
