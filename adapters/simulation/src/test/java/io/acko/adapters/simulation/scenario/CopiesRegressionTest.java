@@ -14,6 +14,7 @@ class CopiesRegressionTest {
   @CsvSource({
     "an isolated server misses a query, chaos, 1000662",
     "an outdated cache shows an isolated server as never started, swarm, 1001565",
+    "an isolated server gets a write after the others have rebalanced, short, 1302114",
     "a rebalance drops replicas before the status is written, short, 1001340",
     "an nsup cycle precedes the rebalance to a lower factor, short, 1001391",
     "a node is split off while another is drained, short, 1200154"

@@ -106,7 +106,7 @@ public final class DataPath {
       return new Write.Rejected(Write.UNAVAILABLE);
     }
     Partition partition = partition(table, set, key);
-    return partition.working().node().isRunning()
+    return answers(partition.working())
         ? change.apply(partition)
         : new Write.InDoubt("the master does not answer");
   }
@@ -118,11 +118,11 @@ public final class DataPath {
     for (NodeNamespace replica : partition.places()) {
       // The master acknowledges a write even if a replica has no block for it.
       if (replica != master
-          && replica.node().isRunning()
+          && answers(replica)
           && !replica.node().isOutOfBlocks(replica.namespace())) {
         change.accept(partition.copyOf(replica));
       }
-      all &= replica.node().isRunning();
+      all &= answers(replica);
     }
     return all || masterCommits
         ? new Write.Acked(generation)
@@ -141,13 +141,21 @@ public final class DataPath {
     }
     Partition partition = partition(table, set, key);
     NodeNamespace master = partition.working();
-    if (!master.node().isRunning()) {
+    if (!answers(master)) {
       return new Read.Unavailable("the master does not answer");
     }
     master.workload().served(RequestRates.Kind.READ, master.node().tick(opened));
     return latest(partition, name(set, key))
         .<Read>map(record -> new Read.Found(record.value(), record.generation()))
         .orElseGet(Read.NotFound::new);
+  }
+
+  /**
+   * The two sides of a network partition rebalance at different times. A node that has done so is
+   * unreachable for the other side, whose partition table still lists it.
+   */
+  private boolean answers(NodeNamespace member) {
+    return member.node().isRunning() && member.partitionTable() == asked.partitionTable();
   }
 
   private static Partition partition(PartitionTable table, String set, String key) {
@@ -159,14 +167,14 @@ public final class DataPath {
   }
 
   /** Returns the master's record after duplicate resolution. */
-  private static Optional<StoredRecord> latest(Partition partition, String name) {
+  private Optional<StoredRecord> latest(Partition partition, String name) {
     List<NodeNamespace> sources = new ArrayList<>(partition.duplicates());
     sources.add(partition.working());
     boolean latestWins = partition.working().node().latestWins(partition.working().namespace());
     @Nullable StoredRecord best = null;
     for (NodeNamespace source : sources) {
       Optional<StoredRecord> found =
-          source.node().isRunning() ? partition.copyOf(source).get(name) : Optional.empty();
+          answers(source) ? partition.copyOf(source).get(name) : Optional.empty();
       if (found.isPresent() && (best == null || found.get().beats(best, latestWins))) {
         best = found.get();
       }

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.aerospike.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,23 @@ class DataLossTest {
     lab.stop("A1").reconcileRun(3_000).settle();
     lab.reconcileRun(100).stop("A2").reconcileRun(5_000);
     assertThat(lab.readable("A3", 2_000)).isEqualTo(2_000);
+  }
+
+  @Test
+  void isolatedNodeAcknowledgesNoWriteWithOutdatedPartitionTable() {
+    lab.start("A1", "A2", "A3").reconcileRun(3_000);
+    PartitionTable before = lab.nodeNamespace("A1").partitionTable();
+    lab.mesh().cutOff(lab.server("A1"), lab.now() + 60_000);
+    while (lab.nodeNamespace("A2").partitionTable() == before) {
+      lab.reconcileRun(10);
+    }
+    assertThat(lab.nodeNamespace("A1").partitionTable()).isSameAs(before);
+
+    for (int i = 0; i < 30; i++) {
+      assertThat(lab.through("A1").write("key-" + i, "v", lab.now()))
+          .isInstanceOf(DataPath.Write.InDoubt.class);
+    }
+    assertThat(lab.nodeNamespace("A2").objects().all()).isZero();
   }
 
   @Test
