@@ -51,6 +51,10 @@ public final class ConsentOracle implements Oracle, MeshListener {
   private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
   private final Map<String, Instant> needlessSince = new TreeMap<>();
+
+  /** The most bytes that all servers together have stored at once, by namespace. */
+  private final Map<String, Long> mostBytes = new TreeMap<>();
+
   private boolean wasFull;
 
   public ConsentOracle(
@@ -78,12 +82,39 @@ public final class ConsentOracle implements Oracle, MeshListener {
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
+      notePeaks();
       boolean allAnswered = nodes.values().stream().allMatch(node -> node.known().isPresent());
       store.get(ObjectKey.of(key)).ifPresent(cluster -> judge(cluster, allAnswered));
     } else if (call instanceof IoRequest.UpdateStatus
         && !(response instanceof IoResponse.Executed(StepOutcome.Done _))) {
       needlessSince.clear();
     }
+  }
+
+  private void notePeaks() {
+    Map<String, Long> bytes = new TreeMap<>();
+    for (Server server : aerospike.mesh().running()) {
+      for (NodeNamespace data : server.namespaces()) {
+        bytes.merge(data.namespace(), server.recordBytes() * loadable(data), Long::sum);
+      }
+    }
+    bytes.forEach((namespace, sum) -> mostBytes.merge(namespace, sum, Math::max));
+  }
+
+  private static long loadable(NodeNamespace data) {
+    return data.objects().all() + data.bulk().dead();
+  }
+
+  /**
+   * Returns how many bytes a server may load in a restart. No statistic tells how many removed
+   * records are still on a disk (server 8.1.2), so it may be all that the disk has ever held.
+   */
+  private long bytesAfterRestart(Server server, NodeNamespace data, int pods) {
+    long present = server.recordBytes() * loadable(data);
+    boolean onDisk = server.setting(data.namespace(), "storage-engine.filesize") > 0;
+    return onDisk
+        ? Math.max(present, mostBytes.getOrDefault(data.namespace(), 0L) / pods)
+        : present;
   }
 
   private void judge(StoredObject cluster, boolean allAnswered) {
@@ -257,7 +288,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
             / server.setting(namespace, "replication-factor")
             * pods
             / Math.max(1, pods - 1);
-    double records = growth * (data.objects().all() + data.bulk().dead());
+    double records = growth * loadable(data);
     long size =
         server.setting(namespace, "storage-engine.filesize")
             + server.setting(namespace, "storage-engine.data-size");
@@ -270,7 +301,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
             server.setting(namespace, "indexes-memory-budget"),
             number(desired, "indexes-memory-budget"));
     return reaches(
-            records * server.recordBytes() / total,
+            growth * bytesAfterRestart(server, data, pods) / total,
             lowerLimit(
                 server.setting(namespace, "storage-engine.evict-used-pct"),
                 number(next, "evict-used-pct")))

@@ -207,18 +207,23 @@ public final class Simulation implements OperatorListener {
     env.engine().run(RECONCILE_TIME);
   }
 
-  /** The first records of the client, and the end of an eviction, are reported with a delay. */
-  private boolean hasClientReportDue() {
+  /**
+   * The first records of the client, the end of an eviction and the usage after a migration are
+   * reported with a delay.
+   */
+  private boolean hasReportDue() {
     ClusterStatus status =
         env.user().cluster().map(one -> one.clusterStatus()).orElse(ClusterStatus.NONE);
     long records = status.namespaces().values().stream().mapToLong(NamespaceStatus::records).sum();
     return records < NamespaceStatusCalculator.EXACT_RECORDS
-        || status.problem(Reason.RECORDS_EVICTED).isPresent();
+        || status.problem(Reason.RECORDS_EVICTED).isPresent()
+        || status.problems().stream()
+            .anyMatch(problem -> problem.message().contains("still freeing and counting"));
   }
 
   /** Requires that the idle cluster causes no writes. */
   private void requireQuiet() {
-    env.engine().runUntil(() -> !hasClientReportDue(), IDLE_TIME);
+    env.engine().runUntil(() -> !hasReportDue(), IDLE_TIME);
     oracles.idempotence().setIdle(true);
     env.engine().run(isBrief() ? SHORT_IDLE_TIME : IDLE_TIME);
     oracles.idempotence().setIdle(false);

@@ -55,7 +55,9 @@ class ProductionScenarioTest {
     "a disk was filled to the threshold before a truncation, reverts, 1300427",
     "a restart follows a lower factor before the recount, routine, 1300290",
     "a limit is raised twice during a rollout, routine, 25",
-    "evicted records return after a reset and a scale-down, short, 1200700"
+    "evicted records return after a reset and a scale-down, short, 1200700",
+    "the recount follows the last scale-down, routine, 1302450",
+    "the StatefulSet of one rack is deleted, swarm, 1301946"
   })
   void seedHasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Scenario.Profile.parse(profile), seed));
