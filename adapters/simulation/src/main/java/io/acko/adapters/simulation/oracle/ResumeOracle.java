@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,9 +53,15 @@ public final class ResumeOracle implements Oracle {
     boolean wasRecorded = change.before().clusterStatus().operatorState().hibernation().isPresent();
     if (change.isRemoved() || (wasRecorded && !isRecorded && change.by() == StoreWriter.OPERATOR)) {
       stopped.clear();
-    } else if (isRecorded && !wasRecorded && stopped.isEmpty()) {
+    } else if (isRecorded && !wasRecorded && stopped.isEmpty() && !isAdoptedWhileStopped()) {
       started(change.after());
     }
+  }
+
+  /** A recreated resource takes the hibernation over from the orphaned StatefulSets. */
+  private boolean isAdoptedWhileStopped() {
+    Collection<StoredObject> sets = store.list(Kinds.STATEFUL_SET);
+    return !sets.isEmpty() && sets.stream().allMatch(set -> set.replicas() == 0);
   }
 
   private void started(StoredObject cluster) {
