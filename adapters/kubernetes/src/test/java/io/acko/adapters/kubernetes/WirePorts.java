@@ -17,6 +17,7 @@ import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.KubernetesPorts;
+import io.acko.adapters.simulation.operator.StoreUnwatchedResourceReader;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.EventRecorder;
@@ -86,8 +87,8 @@ final class WirePorts implements KubernetesPorts {
   }
 
   /**
-   * Takes the health of Kubernetes nodes from the simulation. The simulated API server has no Node
-   * objects, so the adapter would report each node as deleted.
+   * Takes the health of Kubernetes nodes and the facts for scheduling from the simulation. The
+   * simulated API server has no Node objects, so the adapter would report each node as deleted.
    */
   @Override
   public UnwatchedResourceReader unwatchedReader() {
@@ -104,7 +105,7 @@ final class WirePorts implements KubernetesPorts {
           read.nodeAddresses(),
           health,
           read.volumeHosts(),
-          read.scheduling());
+          new StoreUnwatchedResourceReader(kubernetes).read(cluster, query).scheduling());
     };
   }
 

@@ -31,10 +31,10 @@ import java.util.TreeMap;
  * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, no volume is
  * node-local, and there are no ResourceQuota objects.
  */
-final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
+public final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;
 
-  StoreUnwatchedResourceReader(SimulatedKubernetes kubernetes) {
+  public StoreUnwatchedResourceReader(SimulatedKubernetes kubernetes) {
     this.kubernetes = kubernetes;
   }
 
