@@ -14,6 +14,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
@@ -77,6 +78,13 @@ public final class ConsentOracle implements Oracle, MeshListener {
   @Override
   public void onCrash() {
     needlessSince.clear();
+  }
+
+  @Override
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
+    if (end.memory().retries().awaitsStatus()) {
+      needlessSince.clear();
+    }
   }
 
   @Override

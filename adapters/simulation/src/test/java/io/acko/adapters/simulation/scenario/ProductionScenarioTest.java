@@ -57,7 +57,8 @@ class ProductionScenarioTest {
     "a limit is raised twice during a rollout, routine, 25",
     "evicted records return after a reset and a scale-down, short, 1200700",
     "the recount follows the last scale-down, routine, 1302450",
-    "the StatefulSet of one rack is deleted, swarm, 1301946"
+    "the StatefulSet of one rack is deleted, swarm, 1301946",
+    "the cutoff is removed while the status cannot be written, swarm, 1302666"
   })
   void seedHasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Scenario.Profile.parse(profile), seed));
