@@ -62,8 +62,12 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     if (revisions.outdated().isEmpty()) {
       return Optional.empty();
     }
-    // A cluster that was never Ready has no applied spec, so its first one counts as superseded.
-    return of(observed, observed.resource().appliedSpec().orElse(observed.spec()), revisions);
+    Optional<ClusterSpec> applied = observed.resource().appliedSpec();
+    // A cluster that has never formed has no applied spec, so its first one counts as superseded.
+    if (applied.isEmpty() && observed.storedState().disruption().lastStable().isEmpty()) {
+      return of(observed, observed.spec(), revisions);
+    }
+    return applied.flatMap(spec -> of(observed, spec, revisions));
   }
 
   private static Optional<DynamicConfigPlan> of(
