@@ -50,7 +50,6 @@ public final class SimulationReport {
             Map.entry("summary", SimulationSummary.of(run)),
             Map.entry("charts", charts.charts()),
             Map.entry("markers", charts.markers()),
-            Map.entry("idlePeriods", charts.idlePeriods()),
             Map.entry("ticks", charts.ticks()),
             Map.entry("rows", rows(run.timeline()))));
   }

@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.report;
 
 import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
-import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.PodInterval;
 import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
@@ -78,7 +77,8 @@ public record SimulationSummary(
   }
 
   private static long openings(RunRecording run) {
-    return Span.of(run.timeline(), Entry::breaker).stream()
+    // A failed trial continues an opening.
+    return Span.of(run.timeline(), entry -> entry.breaker().replace("HalfOpen", "Open")).stream()
         .filter(span -> span.value().equals("Open"))
         .count();
   }

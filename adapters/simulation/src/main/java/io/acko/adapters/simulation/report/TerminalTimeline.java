@@ -13,7 +13,7 @@ import java.util.Locale;
 /** Prints one line for each timeline entry: its time, the state of the cluster and its text. */
 public final class TerminalTimeline {
   private static final Duration GAP = Duration.ofSeconds(30);
-  private static final int LEFT = 62;
+  private static final int LEFT = 69;
   private static final int LEAST_TEXT = 30;
   private static final String SERVERS = "%7s %6s  ";
 
@@ -34,7 +34,7 @@ public final class TerminalTimeline {
   public void print(RunRecording run) {
     EventLog timeline = run.timeline();
     out.printf(
-        Locale.ROOT, "%-10s %-9s %5s %-12s %4s  ", "time", "breaker", "fails", "phase", "pods");
+        Locale.ROOT, "%-10s %-9s %5s %-19s %4s  ", "time", "breaker", "fails", "phase", "pods");
     out.printf(Locale.ROOT, SERVERS, "nodes", "migr.");
     out.println("event");
     Duration last = Duration.ZERO;
@@ -64,9 +64,9 @@ public final class TerminalTimeline {
     out.print(
         String.format(
             Locale.ROOT,
-            " %5s %-12s %4d  ",
+            " %5s %-19s %4d  ",
             entry.failures() == 0 ? "" : entry.failures(),
-            shortened(entry.phase()),
+            entry.phase(),
             entry.readyPods()));
     out.print(servers(sample));
     for (int i = 0; i < lines.size(); i++) {
@@ -77,10 +77,6 @@ public final class TerminalTimeline {
   private static String servers(ClusterSample level) {
     String moving = level.migrating() == 0 ? "" : String.valueOf(level.migrating());
     return String.format(Locale.ROOT, SERVERS, level.available() + "/" + level.desired(), moving);
-  }
-
-  private static String shortened(String phase) {
-    return phase.length() > 12 ? phase.substring(0, 11) + "…" : phase;
   }
 
   private static String breakerColour(String breaker) {

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.Attempt;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import java.time.Duration;
@@ -10,7 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Maps times to x coordinates from 0 to {@value #WIDTH}. The scale is linear, except that long idle
- * periods are compressed, so that an hour of waiting does not hide a minute of work.
+ * periods are compressed, so that an hour of waiting does not hide a minute of work, and that the
+ * time after an attempt is stretched, so that quick retries can be told apart.
  */
 final class TimeAxis {
   static final int WIDTH = 1000;
@@ -18,12 +20,16 @@ final class TimeAxis {
   /** An idle period is at most as wide as the busy time divided by this. */
   private static final int IDLE_DIVISOR = 12;
 
+  /** The time after an attempt is at least as wide as the widest period divided by this. */
+  private static final int ATTEMPT_DIVISOR = 4;
+
   private static final Duration NEVER_COMPRESSED = Duration.ofMinutes(1);
 
   private final TreeMap<Long, Double> positions = new TreeMap<>();
   private final List<Span> compressed = new ArrayList<>();
 
-  TimeAxis(EventLog timeline) {
+  TimeAxis(EventLog timeline, List<Attempt> attempts) {
+    List<Duration> attemptTimes = attempts.stream().map(Attempt::at).toList();
     List<Duration> times = new ArrayList<>(timeline.entries().stream().map(Entry::at).toList());
     times.add(timeline.took());
     long longest = longest(times);
@@ -36,7 +42,8 @@ final class TimeAxis {
         if (gap > longest) {
           compressed.add(new Span(last, time, Elapsed.length(Duration.ofMillis(gap))));
         }
-        position += Math.min(gap, longest);
+        long shortest = attemptTimes.contains(last) ? longest / ATTEMPT_DIVISOR : 0;
+        position += Math.clamp(gap, shortest, longest);
         positions.put(time.toMillis(), position);
         last = time;
       }

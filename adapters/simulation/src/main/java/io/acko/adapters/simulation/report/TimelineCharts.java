@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.timeline.Attempt;
 import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
@@ -32,7 +33,9 @@ final class TimelineCharts {
   private static final double MARKER_SPACING_WIDE = 2.4;
 
   record Figure(
-      String label, String cssClass, List<Area> areas, List<Bar> bars, List<Double> restarts) {}
+      String label, String cssClass, List<Area> areas, List<Bar> bars, List<Tick> ticks) {}
+
+  record Tick(String cssClass, double x, String title) {}
 
   record Area(String cssClass, List<Point> points) {}
 
@@ -55,13 +58,16 @@ final class TimelineCharts {
   TimelineCharts(RunRecording run) {
     timeline = run.timeline();
     samples = run.chart();
-    axis = new TimeAxis(timeline);
+    axis = new TimeAxis(timeline, samples.attempts());
   }
 
   /** The charts, from top to bottom. */
   List<Figure> charts() {
     List<Figure> charts = new ArrayList<>();
     charts.add(stateChart("breaker", Entry::breaker));
+    if (!samples.attempts().isEmpty()) {
+      charts.add(attemptChart());
+    }
     charts.add(stateChart("phase", Entry::phase));
     samples.pods().forEach(podTimeline -> charts.add(podChart(podTimeline)));
     long nodes = Math.max(max(ClusterSample::desired), max(ClusterSample::available));
@@ -96,6 +102,9 @@ final class TimelineCharts {
               "",
               steps("missing", ClusterSample::missing, max(ClusterSample::missing))));
     }
+    if (!axis.compressed().isEmpty()) {
+      charts.add(compressionChart());
+    }
     return charts;
   }
 
@@ -118,13 +127,6 @@ final class TimelineCharts {
     return markers;
   }
 
-  /** The periods that the axis compresses. */
-  List<Bar> idlePeriods() {
-    return axis.compressed().stream()
-        .map(span -> bar("idle", span.from(), span.to(), "idle (compressed)"))
-        .toList();
-  }
-
   /** The labels of the time axis, evenly spaced. */
   List<String> ticks() {
     return Elapsed.distinctClocks(
@@ -142,15 +144,35 @@ final class TimelineCharts {
     return new Figure(label, "", List.of(), bars, List.of());
   }
 
+  private Figure attemptChart() {
+    List<Tick> ticks = new ArrayList<>();
+    for (Attempt attempt : samples.attempts()) {
+      ticks.add(
+          new Tick(
+              attempt.failed() ? "failed" : "succeeded",
+              axis.x(attempt.at()),
+              attempt.text() + " at " + Elapsed.clock(attempt.at())));
+    }
+    return new Figure("attempts", "", List.of(), List.of(), ticks);
+  }
+
+  private Figure compressionChart() {
+    List<Bar> bars =
+        axis.compressed().stream()
+            .map(span -> bar("compressed", span.from(), span.to(), "compressed"))
+            .toList();
+    return new Figure("compressed time", "thin", List.of(), bars, List.of());
+  }
+
   private Figure podChart(PodTimeline podTimeline) {
     List<Bar> bars = new ArrayList<>();
-    List<Double> restarts = new ArrayList<>();
+    List<Tick> restarts = new ArrayList<>();
     for (PodInterval stay : podTimeline.intervals()) {
       String cssClass = "p-" + stay.state().name().toLowerCase(Locale.ROOT);
       String node = stay.node().isEmpty() ? "" : " on " + stay.node();
       bars.add(bar(cssClass, stay.from(), stay.to(), stay.state().text() + node));
       if (stay.restarted()) {
-        restarts.add(axis.x(stay.from()));
+        restarts.add(new Tick("restart", axis.x(stay.from()), "recreated"));
       }
     }
     return new Figure(podTimeline.pod(), "pod", List.of(), bars, restarts);

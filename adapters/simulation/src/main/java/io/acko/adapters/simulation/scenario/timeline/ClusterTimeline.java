@@ -4,15 +4,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The history of the pods and the Aerospike cluster.
+ * The history of the pods, the Aerospike cluster and the circuit breaker.
  *
  * @param pods one timeline per pod name
  * @param samples the samples in chronological order
  */
-public record ClusterTimeline(List<PodTimeline> pods, List<ClusterSample> samples) {
+public record ClusterTimeline(
+    List<PodTimeline> pods, List<ClusterSample> samples, List<Attempt> attempts) {
   public ClusterTimeline {
     pods = List.copyOf(pods);
     samples = List.copyOf(samples);
+    attempts = List.copyOf(attempts);
   }
 
   /** Returns the last sample at or before a time. */
@@ -51,6 +53,10 @@ public record ClusterTimeline(List<PodTimeline> pods, List<ClusterSample> sample
         samples.stream()
             .filter(level -> level.at().compareTo(begin) >= 0 && level.at().compareTo(end) <= 0)
             .map(level -> level.since(begin))
+            .toList(),
+        attempts.stream()
+            .filter(attempt -> attempt.at().compareTo(begin) >= 0)
+            .map(attempt -> attempt.since(begin))
             .toList());
   }
 

@@ -46,5 +46,10 @@ public record EventLog(List<Entry> entries, long writes, Duration took) {
     public Entry since(Duration begin) {
       return new Entry(at.minus(begin), actor, text, breaker, failures, phase, readyPods);
     }
+
+    Entry duringTrial() {
+      String state = breaker.equals("Open") ? "HalfOpen" : breaker;
+      return new Entry(at, actor, text, state, failures, phase, readyPods);
+    }
   }
 }

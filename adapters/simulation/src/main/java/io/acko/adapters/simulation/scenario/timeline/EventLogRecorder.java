@@ -12,15 +12,20 @@ import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Records store changes and operator writes as timeline entries. */
 public final class EventLogRecorder implements StoreChange.Listener, OperatorListener {
@@ -28,6 +33,8 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
   private final ObjectStore store;
   private final ClusterKey cluster;
   private final List<Entry> entries = new ArrayList<>();
+  private final List<Attempt> attempts = new ArrayList<>();
+  private int entriesBeforeReconcile;
 
   /** Creates a recorder. The caller registers it with the store and the operator. */
   public EventLogRecorder(SimulationEngine engine, ObjectStore store, ClusterKey cluster) {
@@ -38,6 +45,45 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
 
   public List<Entry> entries() {
     return entries;
+  }
+
+  List<Attempt> attempts() {
+    return attempts;
+  }
+
+  @Override
+  public void onReconcileStart(ClusterKey key) {
+    entriesBeforeReconcile = entries.size();
+  }
+
+  @Override
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
+    Optional<ReconcileResult> result = end.report().result();
+    if (result.isEmpty() || result.get().status().isEmpty()) {
+      return;
+    }
+    ReconcileDecision decision = end.report().decision().orElseThrow();
+    CircuitBreaker stored = decision.observed().resource().status().breaker();
+    CircuitBreaker after = result.get().status().get().breaker();
+    boolean failed = after.state().failures() > decision.breaker().state().failures();
+    boolean recovered = after.isClean() && !stored.isClean();
+    if (!failed && !recovered) {
+      return;
+    }
+    Attempt attempt = new Attempt(engine.clock().elapsed(), kind(decision, result.get()), failed);
+    if (attempt.kind() == Attempt.Kind.TRIAL) {
+      // The status is written after the trial, so it never showed this state.
+      entries.subList(entriesBeforeReconcile, entries.size()).replaceAll(Entry::duringTrial);
+    }
+    attempts.add(attempt);
+    add(Actor.OPERATOR, attempt.text());
+  }
+
+  private static Attempt.Kind kind(ReconcileDecision decision, ReconcileResult result) {
+    if (decision.breaker().state() instanceof BreakerHalfOpenState) {
+      return Attempt.Kind.TRIAL;
+    }
+    return result.usedTokens().isEmpty() ? Attempt.Kind.REGULAR : Attempt.Kind.FORCED;
   }
 
   @Override

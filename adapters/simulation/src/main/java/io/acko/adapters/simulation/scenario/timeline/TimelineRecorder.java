@@ -127,7 +127,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
         title,
         env.engine().seed().value(),
         timeline,
-        new ClusterTimeline(podTimelines, levels).within(begin, end),
+        new ClusterTimeline(podTimelines, levels, recorder.attempts()).within(begin, end),
         problems);
   }
 
