@@ -12,3 +12,7 @@ events:
     drain: host-c
   - at: 15m
     restoreNode: host-c
+expect:
+  readyPods: 8
+  failedAttempts: 0
+  lostRecords: 0

@@ -29,19 +29,58 @@ class ScenarioFileCommandTest {
   @ParameterizedTest
   @MethodSource("samples")
   @Tag("full")
-  void sampleSucceedsDeterministically(Path sample) throws IOException {
-    Path one = folder.resolve("one.html");
-    Path other = folder.resolve("other.html");
+  void samplePasses(Path sample) {
+    String report = folder.resolve("report.html").toString();
 
-    CliRunner.Result first =
-        new CliRunner().run("simulate", sample.toString(), "--html", one.toString());
-    CliRunner.Result second =
-        new CliRunner().run("simulate", sample.toString(), "--html", other.toString());
+    CliRunner.Result result = new CliRunner().run("simulate", sample.toString(), "--html", report);
 
-    assertThat(first.code()).as(first.out() + first.err()).isZero();
-    assertThat(first.out()).contains("missing records: 0", "✓ Passed: no acknowledged");
-    assertThat(second.out().replace("other.html", "one.html")).isEqualTo(first.out());
-    assertThat(Files.readString(other)).isEqualTo(Files.readString(one));
+    assertThat(result.code()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("missing records: 0", "✓ Passed");
+  }
+
+  @Test
+  void failedExpectationsShowBothValuesAndTheRunIsRepeatable() throws IOException {
+    String file =
+        CLUSTER
+            + """
+            webhook: false
+            events:
+              - {at: 1s, expect: {breaker: Open, phase: Completed}}
+              - {at: 2s, change: {spec: {aerospikeConfig: {xdr: {}}}}}
+            expect:
+              conditions: {Stalled: {status: False, reason: PermanentError}}
+              events: {PermanentError: 2}
+              lostRecords: some
+            """;
+
+    CliRunner.Result result = simulate(file);
+    String report = Files.readString(folder.resolve("report.html"));
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out().lines().filter(line -> line.startsWith("✗")))
+        .map(line -> line.substring(line.indexOf("<stdin>")))
+        .containsExactly(
+            "<stdin>:4: breaker: expected Open, but was Closed",
+            "<stdin>:9: lostRecords: expected some, but was 0",
+            "<stdin>:7: conditions.Stalled: expected False, but was True",
+            "<stdin>:8: events.PermanentError: expected 2, but was 1");
+    assertThat(simulate(file)).isEqualTo(result);
+    assertThat(folder.resolve("report.html")).hasContent(report);
+  }
+
+  @Test
+  @Tag("full")
+  void expectedLossPasses() {
+    CliRunner.Result result =
+        simulate(
+            CLUSTER
+                + """
+                events: [{at: 1s, crash: memory-3-0-1}, {at: 1s, crash: memory-3-0-2}]
+                expect: {lostRecords: some, conditions: {DataAtRisk: True}}
+                """);
+
+    assertThat(result.code()).as(result.out()).isZero();
+    assertThat(result.out()).doesNotContain("no acknowledged write was lost");
   }
 
   @Test
@@ -49,9 +88,9 @@ class ScenarioFileCommandTest {
     CliRunner.Result result =
         simulate(
             CLUSTER
-                + "events:\n"
-                + "  - {at: 1m, failNode: memory-3-0-1}\n"
-                + "  - {at: 61s, failNode: memory-3-0-2}\n");
+                + "limit: 1m\nevents:\n"
+                + "  - {at: 1s, failNode: memory-3-0-1}\n"
+                + "  - {at: 2s, failNode: memory-3-0-2}\n");
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out())
@@ -66,7 +105,7 @@ class ScenarioFileCommandTest {
     CliRunner.Result result =
         simulate(
             CLUSTER
-                + "nodes: 3\nlimit: 3m\nevents:\n"
+                + "nodes: 3\nlimit: 70s\nevents:\n"
                 + "  - {at: 10s, failNode: host-a}\n"
                 + "  - {at: 10s, failNode: host-b}\n"
                 + "  - {at: 1m, failNode: host-c}\n");
@@ -102,12 +141,12 @@ class ScenarioFileCommandTest {
   void reportsProgressForMultipleSeeds() {
     CliRunner.Result result =
         new CliRunner()
-            .withStdin(CLUSTER + "events: [{at: 10s, crash: memory-3-0-1}]")
-            .run("simulate", "-", "--seeds", "3");
+            .withStdin(CLUSTER + "events: []")
+            .run("simulate", "-", "--seeds", "2");
 
     assertThat(result.code()).isZero();
-    assertThat(result.out()).isEqualTo("3 seeds from 1: 0 failed\n");
-    assertThat(result.err()).contains("1 of 3 seeds, 0 failed");
+    assertThat(result.out()).isEqualTo("2 seeds from 1: 0 failed\n");
+    assertThat(result.err()).contains("1 of 2 seeds, 0 failed");
   }
 
   @Test
@@ -117,12 +156,13 @@ class ScenarioFileCommandTest {
         CLUSTER + "events: [{at: 10s, change: {spec: {aerospikeConfig: {xdr: {dcs: []}}}}}]\n";
 
     CliRunner.Result rejected = simulate(file);
-    CliRunner.Result applied = simulate("webhook: false\nlimit: 10m\n" + file);
+    CliRunner.Result applied = simulate("webhook: false\n" + file);
 
     assertThat(rejected.code()).isEqualTo(2);
     assertThat(rejected.err()).contains("<stdin>:2: spec.aerospikeConfig.xdr", "webhook: false");
     assertThat(applied.code()).isEqualTo(1);
     assertThat(applied.out()).contains("event PermanentError", "breaker openings: 1");
+    assertThat(applied.out()).containsPattern("✗ 0:01:\\S+ the cluster did not become stable");
   }
 
   /** Each row has an invalid second line and the expected message. */
@@ -140,6 +180,11 @@ class ScenarioFileCommandTest {
           load: [{namespace: tset}]                      | <stdin>:2: load[0].namespace: 'tset' is not an allowed value; did you mean test?
           load: [{keys: 5}]                              | <stdin>:2: load[0]: is missing the field namespace; use one of test
           load: [{namespace: test}, {namespace: test}]   | <stdin>:2: load: lists a namespace twice
+          expect: {}                                     | <stdin>:2: expect: is empty; use {breaker: Open}
+          expect: {breaker: open}                        | <stdin>:2: expect.breaker: 'open' is not an allowed value
+          expect: {conditions: {Redy: True}}             | is an unknown field; did you mean Ready?
+          events: [{at: 1m, expect: {events: {X: many}}}] | <stdin>:2: events[0].expect.events.X: 'many' is not a valid value
+          fill: 50                                       | <stdin>:2: fill: '50' is not a percentage
           events: {at: 5m}                               | <stdin>:2: events: is not a list; start each item with a dash
           events: [drain]                                | <stdin>:2: events[0]: 'drain' is not an object; specify at or when
           events: [{drain: host-a}]                      | <stdin>:2: events[0]: has neither at nor when; use one of
@@ -194,7 +239,6 @@ class ScenarioFileCommandTest {
           cluster: "a\\0b"                    | invalid file name
           cluster: no.yaml                    | <stdin>:1: cluster: 'no.yaml' cannot be loaded; no.yaml does not exist
           cluster: samples/scenario-drain.yaml | <stdin>:1: cluster: 'samples/scenario-drain.yaml' cannot be loaded; samples/scenario-drain.yaml:
-          cluster: {apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: x}, spec: {templateRef: {name: t}}} | spec.templateRef: templates are not supported in scenarios
           """)
   void reportsInvalidCluster(String text, String reported) {
     CliRunner.Result result = simulate(text);

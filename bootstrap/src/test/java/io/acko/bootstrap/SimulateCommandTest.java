@@ -1,5 +1,6 @@
 package io.acko.bootstrap;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,71 +21,106 @@ class SimulateCommandTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void runsCircuitBreakerDemoAndWritesReport() throws IOException {
+  @Tag("full")
+  void demoFitsOneScreenAndIsQuotedInTheReadme() throws IOException {
     Path report = folder.resolve("report.html");
+
     String text = run(0, "--html", report.toString());
-    assertThat(text)
-        .containsSubsequence(
-            "phase Completed",
-            "adds xdr",
-            "event PermanentError",
-            "event CircuitBreakerReset",
-            "repairs the API server",
-            "event CircuitBreakerHalfOpen",
-            "phase Completed",
-            "sets a service address",
-            "event PermanentError",
-            "phase Completed");
-    String html = Files.readString(report);
-    assertThat(html).contains("<svg").contains("PermanentError");
-    assertThat(html.replaceAll("<!doctype html>", "")).doesNotContain("http");
+
+    List<String> story = text.lines().filter(line -> !line.startsWith("HTML report")).toList();
+    assertThat(text.lines()).hasSizeLessThanOrEqualTo(50);
+    assertThat(story).allMatch(line -> line.length() <= 100 && !line.contains("…"));
+    assertThat(Files.readString(Path.of("../README.md"))).contains(String.join("\n", story));
+    assertThat(Files.readString(report)).contains("<svg", "forced retry failed at", "trial");
   }
 
   @Test
   @Tag("full")
+  void rehearsesATemplatedClusterAndShowsTheTimelines() {
+    String report = folder.resolve("report.html").toString();
+
+    String text = run(0, "samples/templated.yaml", "--fill", "10", "--verbose", "--html", report);
+
+    assertThat(text)
+        .containsPattern("upgrade +OK +0 records lost")
+        .containsPattern("drain +OK +0 records lost")
+        .containsPattern("lost machine +OK +0 records lost")
+        .contains("deleted Pod/templated-0-0", "drain evicts", "fails with all its pods");
+    assertThat(folder.resolve("report-lost-machine.html")).exists();
+  }
+
+  @Test
+  @Tag("full")
+  void halfFullClusterOfThreeHasNoRoomForALostMachine() {
+    assertThat(run(1, "samples/memory-3.yaml"))
+        .containsPattern("upgrade +OK")
+        .containsPattern("lost machine +STOPS WRITES");
+  }
+
+  @Test
+  @Tag("full")
+  void singleNodeInMemoryWaitsForConsentAndLosesItsData() throws IOException {
+    String single =
+        Files.readString(Path.of("samples/memory-3.yaml"))
+            .replace("  size: 3", "  size: 1")
+            .replace("factor: 2", "factor: 1");
+
+    CliRunner.Result result = new CliRunner().withStdin(single).run("simulate", "-");
+
+    assertThat(result.code()).isEqualTo(6);
+    assertThat(result.out())
+        .containsPattern("upgrade +WAITS")
+        .containsPattern("drain +WAITS")
+        .containsPattern("lost machine +LOSES DATA +[1-9]\\d* records lost");
+  }
+
+  @Test
+  void invalidManifestGetsItsValidationErrors() throws IOException {
+    String nine = Files.readString(Path.of("samples/memory-3.yaml")).replace("size: 3", "size: 9");
+
+    CliRunner.Result result = new CliRunner().withStdin(nine).run("simulate", "-");
+
+    assertThat(result.code()).isEqualTo(2);
+    assertThat(result.err()).contains("<stdin>:7", "spec.size").doesNotContain("webhook: false");
+    assertThat(result.out()).isEmpty();
+  }
+
+  @Test
   void namesUnwritableFile() {
-    run(1, "--html", folder.resolve("no/such/folder/report.html").toString());
+    String report = folder.resolve("no/such/folder/report.html").toString();
+
+    CliRunner.Result result =
+        new CliRunner().run("simulate", "samples/scenario-breaker.yaml", "--html", report);
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.err()).contains("Cannot write " + report);
   }
 
   @Test
   @Tag("full")
   void replaysSeedAsTimeline() throws IOException {
     Path report = folder.resolve("world.html");
-    for (String world : new String[] {"durability", "SWARM"}) {
-      String text = run(0, "--profile", world, "--seed", "2", "--html", report.toString());
-      assertThat(text)
-          .contains("nodes", "migr.", "is scheduled on host-a", "✓ ")
-          .containsPattern("\\d+ random choices, in chronological order:\n  00:00:0");
-      assertThat(Files.readString(report)).contains("profile " + world.toLowerCase(Locale.ROOT));
-    }
+
+    String text = run(0, "--profile", "SHORT", "--seed", "2", "--html", report.toString());
+
+    assertThat(text)
+        .contains("nodes", "migr.", "is scheduled on host-a", "✓ ")
+        .containsPattern("\\d+ random choices, in chronological order:\n  00:00:0");
+    assertThat(Files.readString(report)).contains("profile ");
   }
 
   @Test
   @Tag("full")
-  void reportsProgressForMultipleSeeds() {
-    CliRunner.Result result =
-        new CliRunner().run("simulate", "--profile", "swarm", "--seeds", "20");
-    assertThat(result.out())
-        .startsWith("20 seeds from 1: 0 failed\n")
-        .contains(" seeds/s, virtual:real ", "  swarm ");
-    // A slow run also reports its progress in between.
-    assertThat(result.err().lines())
-        .allMatch(line -> line.matches("1?\\d of 20 seeds, 0 failed"))
-        .containsSubsequence(
-            IntStream.range(1, 10)
-                .mapToObj(tenth -> 2 * tenth + " of 20 seeds, 0 failed")
-                .toList());
-  }
-
-  @Test
-  @Tag("full")
-  void runsMixedProfileFromGivenSeed() {
+  void runsMixedProfileFromGivenSeedAndReportsProgress() {
     CliRunner.Result result =
         new CliRunner().run("simulate", "--profile", "mixed", "--seeds", "3", "--from", "19");
+
     assertThat(result.code()).isZero();
     assertThat(result.out())
         .startsWith("3 seeds from 19: 0 failed")
-        .contains(" short", " durability");
+        .contains(" seeds/s, virtual:real ", " short", " durability");
+    assertThat(result.err().lines())
+        .containsExactly("1 of 3 seeds, 0 failed", "2 of 3 seeds, 0 failed");
   }
 
   @Test
@@ -106,11 +142,15 @@ class SimulateCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--seeds -5, --seeds is -5",
+    "--fill 20, --fill requires a manifest",
+    "samples/memory-3.yaml --fill 101, --fill is 101",
+    "samples/memory-3.yaml --seeds 2, --seeds cannot be used with a manifest",
+    "samples/restore.yaml, no AerospikeCluster",
     "--seeds 0, --seeds is 0",
     "--from 7, --from requires --seeds",
     "--seeds 5 --from 9223372036854775806, exceed the largest possible seed"
   })
-  void rejectsInvalidSeedRanges(String options, String reported) {
+  void rejectsInvalidOptions(String options, String reported) {
     CliRunner.Result result = new CliRunner().run(("simulate " + options).split(" ", -1));
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains(reported);

@@ -26,6 +26,12 @@ final class Elapsed {
         since.toMillisPart() / 100);
   }
 
+  /** The same in whole seconds, such as {@code 0:12:01}. */
+  static String seconds(Duration since) {
+    String clock = clock(since);
+    return clock.substring(0, clock.indexOf('.'));
+  }
+
   /** Formats times as {@code 0:12}, with more precision if that is needed to make them distinct. */
   static List<String> distinctClocks(List<Duration> times) {
     List<String> clocks = times.stream().map(Elapsed::clock).toList();

@@ -94,7 +94,7 @@ class SimulationReportTest {
         new EventLog(RECORDING.timeline().entries().subList(0, 1), 1, Duration.ofSeconds(seconds));
     RunRecording recording =
         new RunRecording(
-            "short", 1, timeline, new ClusterTimeline(List.of(), List.of(), List.of()), List.of());
+            "short", 1, timeline, new ClusterTimeline(List.of(), List.of(), List.of(), List.of()), List.of());
 
     assertThat(texts(parsed(SimulationReport.render(recording)), "time"))
         .hasSizeGreaterThan(4)

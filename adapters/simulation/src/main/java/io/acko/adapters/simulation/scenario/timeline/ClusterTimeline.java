@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.timeline;
 
+import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 
@@ -10,11 +11,12 @@ import java.util.List;
  * @param samples the samples in chronological order
  */
 public record ClusterTimeline(
-    List<PodTimeline> pods, List<ClusterSample> samples, List<Attempt> attempts) {
+    List<PodTimeline> pods, List<ClusterSample> samples, List<Attempt> attempts, List<StatusSample> statuses) {
   public ClusterTimeline {
     pods = List.copyOf(pods);
     samples = List.copyOf(samples);
     attempts = List.copyOf(attempts);
+    statuses = List.copyOf(statuses);
   }
 
   /** Returns the last sample at or before a time. */
@@ -27,6 +29,18 @@ public record ClusterTimeline(
       found = level;
     }
     return found;
+  }
+
+  /** Returns the last status that was written at or before a time. */
+  public ClusterStatus statusAt(Duration time) {
+    return statuses.stream()
+        .takeWhile(sample -> sample.at().compareTo(time) <= 0)
+        .map(StatusSample::status)
+        .reduce(ClusterStatus.NONE, (_, later) -> later);
+  }
+
+  public ClusterStatus lastStatus() {
+    return statuses.isEmpty() ? ClusterStatus.NONE : statuses.getLast().status();
   }
 
   public ClusterSample last() {
@@ -57,6 +71,10 @@ public record ClusterTimeline(
         attempts.stream()
             .filter(attempt -> attempt.at().compareTo(begin) >= 0)
             .map(attempt -> attempt.since(begin))
+            .toList(),
+        statuses.stream()
+            .filter(sample -> sample.at().compareTo(begin) >= 0)
+            .map(sample -> new StatusSample(sample.at().minus(begin), sample.status()))
             .toList());
   }
 

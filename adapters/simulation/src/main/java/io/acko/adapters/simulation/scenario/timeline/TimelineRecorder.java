@@ -27,6 +27,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
   private final TreeMap<String, PodSnapshot> now = new TreeMap<>();
   private final TreeMap<String, List<PodInterval>> past = new TreeMap<>();
   private final List<ClusterSample> levels = new ArrayList<>();
+  private final List<StatusSample> statuses = new ArrayList<>();
   private Duration begin = Duration.ZERO;
   private long callsBefore;
 
@@ -55,6 +56,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     if (change.isOfDatabasePod()) {
       pod(change);
     } else if (change.isOf(Kinds.CLUSTER) && change.kind() == StoreChange.Kind.MODIFIED) {
+      statuses.add(new StatusSample(elapsed(), change.after().clusterStatus()));
       plan(change.before().clusterStatus(), change.after().clusterStatus());
     }
   }
@@ -127,7 +129,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
         title,
         env.engine().seed().value(),
         timeline,
-        new ClusterTimeline(podTimelines, levels, recorder.attempts()).within(begin, end),
+        new ClusterTimeline(podTimelines, levels, recorder.attempts(), statuses).within(begin, end),
         problems);
   }
 

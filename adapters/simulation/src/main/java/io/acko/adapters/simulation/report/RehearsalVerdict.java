@@ -1,0 +1,140 @@
+package io.acko.adapters.simulation.report;
+
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
+import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.simulation.scenario.timeline.StatusSample;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The result of one rehearsal.
+ *
+ * @param figures what was lost, how long it took, and the longest wait
+ * @param causes why it did not pass, and what to do
+ */
+public record RehearsalVerdict(Outcome outcome, String figures, List<String> causes) {
+  /** A shorter wait is one of the checks between two steps. */
+  private static final Duration NOTABLE_WAIT = Duration.ofSeconds(20);
+
+  /** From best to worst. The exit codes are those of {@code acko plan}. */
+  public enum Outcome {
+    OK("OK", 0),
+    WAITS("WAITS", 4),
+    FAILS("FAILS", 1),
+    STOPS_WRITES("STOPS WRITES", 1),
+    LOSES_DATA("LOSES DATA", 6);
+
+    private final String text;
+    private final int exitCode;
+
+    Outcome(String text, int exitCode) {
+      this.text = text;
+      this.exitCode = exitCode;
+    }
+
+    public String text() {
+      return text;
+    }
+
+    public int exitCode() {
+      return exitCode;
+    }
+  }
+
+  public RehearsalVerdict {
+    causes = List.copyOf(causes);
+  }
+
+  /** Classifies a run that started with its only action. */
+  public static RehearsalVerdict of(RunRecording run) {
+    String figures = figures(run);
+    if (run.chart().last().missing() > 0) {
+      Optional<Problem> loss = firstProblem(run, problem -> problem.is(Category.DATA_LOSS));
+      return explained(Outcome.LOSES_DATA, figures, loss, run);
+    }
+    Optional<Problem> eviction =
+        firstProblem(run, problem -> problem.reason() == Reason.RECORDS_EVICTED);
+    if (eviction.isPresent()) {
+      return explained(Outcome.LOSES_DATA, "records evicted, " + duration(run), eviction, run);
+    }
+    Optional<Problem> full = firstProblem(run, problem -> problem.is(Category.STOP_WRITES));
+    if (full.isPresent()) {
+      return explained(Outcome.STOPS_WRITES, figures, full, run);
+    }
+    if (run.passed()) {
+      return new RehearsalVerdict(Outcome.OK, figures, List.of());
+    }
+    Optional<Problem> wait = run.chart().lastStatus().waitForPerson();
+    return explained(wait.isPresent() ? Outcome.WAITS : Outcome.FAILS, figures, wait, run);
+  }
+
+  private static RehearsalVerdict explained(
+      Outcome outcome, String figures, Optional<Problem> cause, RunRecording run) {
+    List<String> causes =
+        cause
+            .map(one -> List.of(one.reason().text() + ": " + one.message(), "→ " + one.action()))
+            .orElseGet(() -> run.problems().stream().map(ObservedProblem::text).toList());
+    return new RehearsalVerdict(outcome, figures, causes);
+  }
+
+  private static Optional<Problem> firstProblem(RunRecording run, Predicate<Problem> matches) {
+    return run.chart().statuses().stream()
+        .flatMap(sample -> sample.status().problems().stream())
+        .filter(matches)
+        .findFirst();
+  }
+
+  private static String figures(RunRecording run) {
+    ClusterSample last = run.chart().last();
+    List<String> figures = new ArrayList<>();
+    figures.add((last.isUnreachable() ? "unknown" : last.missing()) + " records lost");
+    long failedWrites = last.attempted() - last.acknowledged();
+    figures.add(failedWrites + " of " + last.attempted() + " writes failed");
+    figures.add(duration(run));
+    waits(run).entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .filter(wait -> run.passed() && wait.getValue().compareTo(NOTABLE_WAIT) >= 0)
+        .ifPresent(
+            wait ->
+                figures.add(
+                    "waited " + Elapsed.length(wait.getValue()) + " for " + wait.getKey().text()));
+    return String.join(", ", figures);
+  }
+
+  /** The run goes on for a while after the cluster has settled. */
+  private static String duration(RunRecording run) {
+    if (!run.passed() && run.chart().lastStatus().waitForPerson().isPresent()) {
+      return "not finished";
+    }
+    List<Span> phases = Span.of(run.timeline(), entry -> entry.phase());
+    boolean completed = !phases.isEmpty() && phases.getLast().value().equals("Completed");
+    return completed ? "took " + Elapsed.length(phases.getLast().from()) : "not finished";
+  }
+
+  /** Returns for how long the status named each cause of a wait. */
+  private static Map<Reason, Duration> waits(RunRecording run) {
+    Map<Reason, Duration> waits = new EnumMap<>(Reason.class);
+    List<StatusSample> samples = run.chart().statuses();
+    for (int i = 1; i < samples.size(); i++) {
+      Duration length = samples.get(i).at().minus(samples.get(i - 1).at());
+      ClusterStatus status = samples.get(i - 1).status();
+      status.problems().stream()
+          .filter(problem -> problem.condition() == ConditionType.DISRUPTION_BLOCKED)
+          .map(Problem::reason)
+          .distinct()
+          .forEach(reason -> waits.merge(reason, length, Duration::plus));
+    }
+    return waits;
+  }
+}
