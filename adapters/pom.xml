@@ -18,6 +18,7 @@
     <module>webhook</module>
     <module>observability</module>
     <module>ui</module>
+    <module>wiring</module>
     <module>cli</module>
     <module>statuspage</module>
     <module>simulation</module>

@@ -64,6 +64,11 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-wiring</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
       <artifactId>acko-adapter-cli</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -48,12 +48,23 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-wiring</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Only @SimulationTest needs it, and a project that uses JUnit has it. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>

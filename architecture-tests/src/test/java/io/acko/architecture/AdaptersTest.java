@@ -32,13 +32,20 @@ import org.junit.jupiter.api.Test;
 /** Adapters depend on ports and shared libraries, and are used only through their entry types. */
 class AdaptersTest {
   /**
-   * The libraries among the adapters: the CRD wire format, and text and file handling for users.
+   * The libraries among the adapters: the CRD wire format, text and file handling for users, and
+   * the wiring of the core.
    */
-  private static final Set<String> SHARED = Set.of("crd", "ui");
+  private static final Set<String> SHARED = Set.of("crd", "ui", "wiring");
 
   /** The application packages, besides the ports, that an adapter may use. */
   private static final Map<String, Set<String>> ALLOWED_PACKAGES =
-      Map.of("cli", Set.of("plan"), "simulation", Set.of("observer", "queue", "reconcile"));
+      Map.of(
+          "cli",
+          Set.of("plan"),
+          "simulation",
+          Set.of("queue", "reconcile"),
+          "wiring",
+          Set.of("observer"));
 
   /** The use cases that an adapter may call. Only the simulator drives a reconcile itself. */
   private static final Map<String, Set<Class<?>>> ALLOWED_USE_CASES =
@@ -57,6 +64,8 @@ class AdaptersTest {
           Set.of(AdmitResource.class),
           "webhook",
           Set.of(AdmitResource.class),
+          "wiring",
+          Set.of(ReconcileCluster.class),
           "simulation",
           Set.of(ReconcileCluster.class, ReconcileBackup.class));
 
@@ -89,13 +98,7 @@ class AdaptersTest {
                   "TelemetryEndpoint",
                   "WatchAges",
                   "MonitoringAssets"),
-          "simulation",
-              Set.of(
-                  "OperatorPorts",
-                  "OperatorProcess",
-                  "PlanSimulation",
-                  "SimulateCommand",
-                  "EventLog"),
+          "simulation", Set.of("OperatorProcess", "PlanSimulation", "SimulateCommand", "EventLog"),
           "statuspage", Set.of("Overview", "StatusPageServer"),
           "webhook", Set.of("CertificateProvisioner", "WebhookServer", "WebhookSettings"));
 

@@ -23,6 +23,7 @@ enum BuildModule {
   WEBHOOK("adapters/webhook"),
   OBSERVABILITY("adapters/observability"),
   UI("adapters/ui"),
+  WIRING("adapters/wiring"),
   CLI("adapters/cli"),
   STATUS_PAGE("adapters/statuspage"),
   SIMULATION("adapters/simulation"),

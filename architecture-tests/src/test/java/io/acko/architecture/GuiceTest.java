@@ -8,13 +8,17 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.acko.application.usecase.ReconcileCluster;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Only bootstrap and Guice modules use Guice, and only one class creates injectors. */
+/**
+ * Only bootstrap, the shared wiring and Guice modules use Guice, and only one class creates
+ * injectors.
+ */
 class GuiceTest {
   private static final Pattern GUICE =
       Pattern.compile("(com\\.google\\.inject|jakarta\\.inject|javax\\.inject)(\\..*)?");
@@ -24,10 +28,14 @@ class GuiceTest {
   static ArchRule guiceStaysInBootstrapAndModules(Layout layout) {
     return rule(
         layout,
-        "know Guice only in bootstrap and in a *Module",
+        "know Guice only in bootstrap, in the wiring and in a *Module",
         (type, target) ->
             !GUICE.matcher(target.getPackageName()).matches()
                 || layout.isIn(type, layout.bootstrap())
+                || layout.isIn(type, layout.adapter("wiring"))
+                // The simulator passes a test's modules on to the wiring.
+                || (layout.isIn(type, layout.adapter("simulation"))
+                    && target.getName().equals("com.google.inject.Module"))
                 || Bytecode.outermost(type).getSimpleName().endsWith("Module"));
   }
 
@@ -39,7 +47,7 @@ class GuiceTest {
             !INJECTORS.contains(target.getName())
                 || Bytecode.outermost(type)
                     .getName()
-                    .equals(layout.root() + ".bootstrap.wiring.Injectors"));
+                    .equals(layout.root() + ".adapters.wiring.Injectors"));
   }
 
   private static ArchRule rule(
@@ -75,6 +83,13 @@ class GuiceTest {
     rule.holds();
     rule.isBrokenBy("guice", "bootstrap.LooksThingsUp");
     rule.failsWithoutClasses();
+  }
+
+  @Test
+  void onlyCoreModuleWiresTheReconcile() {
+    assertThat(Bytecode.production().get(ReconcileCluster.class).getConstructorCallsToSelf())
+        .extracting(call -> call.getOriginOwner().getSimpleName())
+        .containsExactly("CoreModule");
   }
 
   @Test

@@ -1,23 +1,23 @@
 package io.acko.bootstrap;
 
 import com.google.inject.CreationException;
+import com.google.inject.Module;
+import com.google.inject.spi.Message;
 import io.acko.adapters.cli.command.Commands;
 import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.wiring.Injectors;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
-import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -41,9 +41,6 @@ import picocli.CommandLine.Model.CommandSpec;
       "3:a required tool or component is missing"
     })
 public final class Main implements Callable<Integer> {
-  /** Guice's class file reader does not support this JDK and logs long warnings about it. */
-  private static final Logger LINE_NUMBERS =
-      Logger.getLogger("com.google.inject.internal.util.LineNumbers");
 
   @CommandLine.Spec private CommandSpec spec = CommandSpec.create();
 
@@ -56,16 +53,27 @@ public final class Main implements Callable<Integer> {
     return spec.exitCodeOnInvalidInput();
   }
 
+  /** Runs the command and exits with its exit code. */
   public static void main(String[] args) {
-    LINE_NUMBERS.setLevel(Level.OFF);
+    // Generating classes costs a short command more time than it saves.
     System.setProperty("guice_bytecode_gen_option", "DISABLED");
-    boolean runs = args.length > 0 && args[0].equals("run");
-    System.exit((runs ? operatorCommandLine() : commandLine()).execute(args));
+    System.exit(run(args));
   }
 
-  /** Registers only {@code run}, because building the other commands slows startup. */
-  private static CommandLine operatorCommandLine() {
-    return withCommands(List.of(new RunCommand()));
+  /**
+   * Runs an {@code acko} command, with your own adapters in the operator. Call it from your {@code
+   * main}, as in {@code System.exit(Main.run(args, new MyModule()))}.
+   *
+   * @param overrides Guice modules whose bindings replace those of the operator that {@code run}
+   *     starts. They can inject a replaced adapter with {@link io.acko.adapters.wiring.BuiltIn}.
+   *     The other commands do not use them.
+   * @return the exit code
+   */
+  public static int run(String[] args, Module... overrides) {
+    boolean startsOperator = args.length > 0 && args[0].equals("run");
+    RunCommand run = new RunCommand(List.of(overrides));
+    // Building the other commands would slow the operator's startup.
+    return (startsOperator ? withCommands(List.of(run)) : commandLine()).execute(args);
   }
 
   static CommandLine commandLine() {
@@ -74,7 +82,7 @@ public final class Main implements Callable<Integer> {
 
   static CommandLine commandLine(CommandLineModule module) {
     List<Object> commands = new ArrayList<>(Injectors.wire(module, Commands.class).all());
-    commands.add(new RunCommand());
+    commands.add(new RunCommand(List.of()));
     commands.add(new CommandLine.HelpCommand());
     return withCommands(commands);
   }
@@ -105,17 +113,19 @@ public final class Main implements Callable<Integer> {
     return line;
   }
 
-  /** Returns the distinct causes. Guice repeats a cause for every dependent binding. */
-  private static SortedSet<String> causes(CreationException failure) {
+  /**
+   * Returns Guice's report of a wiring mistake, or else the distinct causes. Guice repeats a cause
+   * for every dependent binding.
+   */
+  private static Collection<String> causes(CreationException failure) {
     SortedSet<String> causes = new TreeSet<>();
-    failure
-        .getErrorMessages()
-        .forEach(
-            message ->
-                causes.add(
-                    Optional.ofNullable(message.getCause())
-                        .map(Throwable::getMessage)
-                        .orElse(message.getMessage())));
+    for (Message message : failure.getErrorMessages()) {
+      Throwable cause = message.getCause();
+      if (cause == null) {
+        return List.of(String.valueOf(failure.getMessage()));
+      }
+      causes.add(Objects.requireNonNullElse(cause.getMessage(), message.getMessage()));
+    }
     return causes;
   }
 }

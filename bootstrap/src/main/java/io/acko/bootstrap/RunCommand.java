@@ -1,12 +1,14 @@
 package io.acko.bootstrap;
 
+import com.google.inject.Module;
+import io.acko.adapters.wiring.Injectors;
 import io.acko.bootstrap.config.LogSetup;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.SystemTimeSource;
-import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -24,6 +26,12 @@ import picocli.CommandLine.Spec;
 public final class RunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  private final List<Module> overrides;
+
+  RunCommand(List<Module> overrides) {
+    this.overrides = List.copyOf(overrides);
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     OperatorSettings settings = OperatorSettings.read(SettingOptions.values(spec));
@@ -32,6 +40,7 @@ public final class RunCommand implements Callable<Integer> {
     Operator operator =
         Injectors.wire(
             new OperatorModule(settings, Operator.newIdentity(), new SystemTimeSource()),
+            overrides,
             Operator.class);
     Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "acko-shutdown"));
     operator.start(lost::countDown);

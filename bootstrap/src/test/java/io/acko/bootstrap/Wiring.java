@@ -2,12 +2,12 @@ package io.acko.bootstrap;
 
 import com.google.inject.Inject;
 import com.google.inject.util.Modules;
+import io.acko.adapters.wiring.Injectors;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.bootstrap.config.OperatorSettings;
 import io.acko.bootstrap.config.Setting;
 import io.acko.bootstrap.lifecycle.Operator;
-import io.acko.bootstrap.wiring.Injectors;
 import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.PrintWriter;
 import java.io.StringWriter;

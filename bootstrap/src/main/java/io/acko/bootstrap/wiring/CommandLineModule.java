@@ -10,7 +10,8 @@ import java.util.Map;
 
 /** Wires the CLI to the real adapters, and to the simulator if it is on the class path. */
 public final class CommandLineModule extends AbstractModule {
-  private static final String SIMULATOR = "/io/acko/adapters/simulation/SimulationModule.class";
+  private static final String SIMULATOR =
+      "/io/acko/adapters/simulation/operator/SimulationModule.class";
 
   private final Map<String, String> environment;
   private final InputStream input;

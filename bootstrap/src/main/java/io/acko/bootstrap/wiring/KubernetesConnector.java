@@ -3,6 +3,7 @@ package io.acko.bootstrap.wiring;
 import io.acko.adapters.cli.command.CliServices;
 import io.acko.adapters.cli.command.ClusterConnector;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
+import io.acko.adapters.wiring.Injectors;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.EnvironmentSettings;
 import io.acko.bootstrap.config.OperatorSettings;

@@ -4,6 +4,7 @@ import com.google.inject.Module;
 import com.google.inject.util.Modules;
 import io.acko.adapters.cli.install.Installer;
 import io.acko.adapters.observability.metrics.MonitoringAssets;
+import io.acko.adapters.wiring.Injectors;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.bootstrap.config.LogSetup;

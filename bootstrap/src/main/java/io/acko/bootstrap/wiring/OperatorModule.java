@@ -22,6 +22,7 @@ import io.acko.adapters.statuspage.page.Overview;
 import io.acko.adapters.webhook.WebhookModule;
 import io.acko.adapters.webhook.WebhookSettings;
 import io.acko.adapters.webhook.server.WebhookServer;
+import io.acko.adapters.wiring.CoreModule;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -130,7 +131,7 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   VirtualThreadReconcileExecutor execution(
-      @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
+      TimeSource time, @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
     return new VirtualThreadReconcileExecutor(
         time, requestsWait, settings.reconcileTimeout(), settings.shutdownGracePeriod());
   }
@@ -166,7 +167,8 @@ public final class OperatorModule extends AbstractModule {
       TemplateRepository templates,
       AerospikeInfoReader nodes,
       CronCalendar calendar,
-      LeaderStatus leadership) {
+      LeaderStatus leadership,
+      TimeSource time) {
     return new ReconcileBackup(
         new BackupPlanner(settings.breaker()),
         resources,
@@ -183,9 +185,10 @@ public final class OperatorModule extends AbstractModule {
   BackupController backups(
       ReconcileBackup reconcile,
       ClusterWatch watch,
+      TimeSource time,
       @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
     // A second executor, because each has only one timer.
-    return new BackupController(reconcile, watch, execution(requestsWait), time);
+    return new BackupController(reconcile, watch, execution(time, requestsWait), time);
   }
 
   @Provides

@@ -34,7 +34,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
       ClusterKey key, Map<String, JsonObject> templates, Optional<ClusterSpec> before) {
     this.key = key;
     this.before = before;
-    simulation = new PlanSimulation(key, SEED, SimulatorModule::wire);
+    simulation = new PlanSimulation(key, SEED);
     templates.forEach(simulation::template);
     before.ifPresent(spec -> simulation.create(document(spec)));
     problem =

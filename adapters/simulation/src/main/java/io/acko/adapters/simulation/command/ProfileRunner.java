@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.seedrun.FailureReport;
 import io.acko.adapters.simulation.scenario.seedrun.SeedRunSummary;
@@ -26,7 +25,6 @@ final class ProfileRunner {
   private final PrintWriter out;
   private final PrintWriter err;
   private final ToIntFunction<RunRecording> presenter;
-  private final OperatorWiring wiring;
   private Duration lastReport = Duration.ZERO;
 
   /**
@@ -34,15 +32,10 @@ final class ProfileRunner {
    *
    * @param presenter prints one run and returns the exit code
    */
-  ProfileRunner(
-      PrintWriter out,
-      PrintWriter err,
-      ToIntFunction<RunRecording> presenter,
-      OperatorWiring wiring) {
+  ProfileRunner(PrintWriter out, PrintWriter err, ToIntFunction<RunRecording> presenter) {
     this.out = out;
     this.err = err;
     this.presenter = presenter;
-    this.wiring = wiring;
   }
 
   /** Replays one run and lists its random choices. */
@@ -68,12 +61,11 @@ final class ProfileRunner {
   /** Runs a range of seeds on all cores and reports the first failures. */
   int many(SimulationProfile profile, long from, long count) {
     SeedRunSummary summary =
-        new SeedRunner(seed -> profile.scenario(seed).wiredBy(wiring), this::printProgress)
-            .run(from, count);
+        new SeedRunner(seed -> profile.scenario(seed), this::printProgress).run(from, count);
     String report =
         FailureReport.of(
             summary,
-            failed -> Scenario.of(failed.profile(), failed.seed()).wiredBy(wiring),
+            failed -> Scenario.of(failed.profile(), failed.seed()),
             new Shrinker(Shrinker.MAX_RUNS, this::printProgress));
     out.print(report);
     out.println(count + " seeds from " + from + ": " + summary.failures() + " failed");

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.command;
 
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.report.SimulationSummary;
 import io.acko.adapters.simulation.report.TerminalTimeline;
@@ -57,7 +56,6 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private final Map<String, String> environment;
   private final InputStream input;
-  private final OperatorWiring wiring;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -111,11 +109,9 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "Reduce a failing --seed of a --profile to a minimal run.")
   private boolean shrink = false;
 
-  public SimulateCommand(
-      Map<String, String> environment, InputStream input, OperatorWiring wiring) {
+  public SimulateCommand(Map<String, String> environment, InputStream input) {
     this.environment = Map.copyOf(environment);
     this.input = input;
-    this.wiring = wiring;
   }
 
   @Override
@@ -130,17 +126,15 @@ public final class SimulateCommand implements Callable<Integer> {
     if (file.isPresent()) {
       Script script = ScriptFile.read(file.get(), input);
       String title = file.get().equals("-") ? "scenario" : file.get();
-      return seeded(
-          seed.orElse(script.seed()), at -> ScriptRunner.run(script.withSeed(at), title, wiring));
+      return seeded(seed.orElse(script.seed()), at -> ScriptRunner.run(script.withSeed(at), title));
     }
     if (profile.isPresent()) {
       ProfileRunner runner =
-          new ProfileRunner(
-              spec.commandLine().getOut(), spec.commandLine().getErr(), this::one, wiring);
+          new ProfileRunner(spec.commandLine().getOut(), spec.commandLine().getErr(), this::one);
       if (seeds > 0) {
         return runner.many(profile.get(), from.or(() -> seed).orElse(1L), seeds);
       }
-      Supplier<Scenario> scenario = () -> profile.get().scenario(seed.orElse(1L)).wiredBy(wiring);
+      Supplier<Scenario> scenario = () -> profile.get().scenario(seed.orElse(1L));
       return shrink ? runner.shrunk(scenario) : runner.one(scenario.get());
     }
     return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::demo) : demo();
@@ -184,7 +178,7 @@ public final class SimulateCommand implements Callable<Integer> {
     long number = seed.orElse(1L);
     RunRecording run;
     try {
-      run = new DemoScenario(number, wiring).run();
+      run = new DemoScenario(number).run();
     } catch (IllegalStateException broken) {
       return failed("The demo failed with seed " + number + ": " + broken.getMessage());
     }
@@ -207,7 +201,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private Optional<String> demo(long number) {
     try {
-      return new DemoScenario(number, wiring).run().equals(new DemoScenario(number, wiring).run())
+      return new DemoScenario(number).run().equals(new DemoScenario(number).run())
           ? Optional.empty()
           : Optional.of("two runs with the same seed differ");
     } catch (IllegalStateException broken) {

@@ -41,22 +41,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private boolean replaced;
   private long wakes;
 
-  OperatorInstance(
-      SimulatedOperator operator, ReconcilePlanner reconciliation, OperatorWiring wiring) {
+  OperatorInstance(SimulatedOperator operator, ReconcilePlanner reconciliation) {
     this.operator = operator;
     this.engine = operator.engine();
     this.random = engine.seed().stream("latency" + operator.kubernetes().api().calls());
     this.process = operator.connect(this::changed);
     this.planner = reconciliation;
-    this.reconcile =
-        wiring.wire(
-            reconciliation,
-            new OperatorPorts(
-                process,
-                operator.infoReader(),
-                operator.aerospike().nodes(),
-                operator.leadership(),
-                operator.clock()));
+    this.reconcile = new SimulationModule(operator, process).wire(reconciliation);
     this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this, ReconcileDelays.DEFAULT);
   }
 

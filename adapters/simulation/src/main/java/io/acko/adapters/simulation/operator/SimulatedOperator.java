@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.operator;
 
+import com.google.inject.Module;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
-import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -32,8 +32,7 @@ public final class SimulatedOperator {
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::inMemoryPorts;
   private ReconcileDelays delays = ReconcileDelays.DEFAULT;
-  private OperatorWiring wiring = OperatorWiring.DIRECT;
-  private AerospikeInfoReader infoReader;
+  private final List<Module> overrides = new ArrayList<>();
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
   private String version = "simulated";
@@ -43,7 +42,7 @@ public final class SimulatedOperator {
     this.engine = engine;
     this.kubernetes = kubernetes;
     this.aerospike = aerospike;
-    this.infoReader = aerospike.nodes();
+
     this.clock = new OperatorClock(engine);
   }
 
@@ -86,7 +85,7 @@ public final class SimulatedOperator {
       engine.addTrace("operator", "started", "");
       ReconcilePlanner reconciliation =
           new ReconcilePlanner(version, CircuitBreakerConfig.DEFAULT, delays);
-      instance = Optional.of(new OperatorInstance(this, reconciliation, wiring));
+      instance = Optional.of(new OperatorInstance(this, reconciliation));
     }
   }
 
@@ -120,18 +119,13 @@ public final class SimulatedOperator {
     connector = way;
   }
 
-  /** Replaces the Aerospike info reader of future processes. */
-  public void setInfoReader(AerospikeInfoReader own) {
-    infoReader = own;
+  /** Replaces bindings of the simulated adapters in future processes. */
+  public void override(Module module) {
+    overrides.add(module);
   }
 
-  /** Sets how the processes that start from now on are wired. */
-  public void setWiring(OperatorWiring replacement) {
-    wiring = replacement;
-  }
-
-  AerospikeInfoReader infoReader() {
-    return infoReader;
+  List<Module> overrides() {
+    return overrides;
   }
 
   KubernetesPorts connect(Consumer<ClusterKey> onChange) {

@@ -28,8 +28,6 @@ import java.util.TreeSet;
  * report it only if as many servers lost their storage as there were replicas.
  */
 public final class DataAtRiskOracle implements Oracle {
-  private static final String NAMESPACE = "test";
-
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final SimulatedClient client;
@@ -53,7 +51,7 @@ public final class DataAtRiskOracle implements Oracle {
       SimulatedClient client,
       OracleViolations violations) {
     this.store = store;
-    this.consent = new UserConsent(store);
+    this.consent = new UserConsent(store, client.namespace());
     this.aerospike = aerospike;
     this.client = client;
     this.violations = violations;
@@ -145,9 +143,9 @@ public final class DataAtRiskOracle implements Oracle {
     records = held.stream().filter(key -> key.startsWith("rest-")).toList();
   }
 
-  private static Read read(List<Server> servers, String key) {
+  private Read read(List<Server> servers, String key) {
     return servers.stream()
-        .flatMap(server -> server.nodeNamespace(NAMESPACE).stream())
+        .flatMap(server -> server.nodeNamespace(client.namespace()).stream())
         .flatMap(namespace -> namespace.record(key).stream())
         .findFirst()
         .<Read>map(found -> new Read.Found(found.value(), found.generation()))
@@ -169,8 +167,8 @@ public final class DataAtRiskOracle implements Oracle {
             .filter(one -> !(hasStopped(one) && removed.contains(one.pod().key().name())))
             .count();
     long emptied = stable.pods().size() - intact;
-    int replicas = stable.storage().replicas().getOrDefault(NAMESPACE, Integer.MAX_VALUE);
-    if (after.possibleDataLoss().orElseThrow().namespaces().contains(NAMESPACE)
+    int replicas = stable.storage().replicas().getOrDefault(client.namespace(), Integer.MAX_VALUE);
+    if (after.possibleDataLoss().orElseThrow().namespaces().contains(client.namespace())
         && emptied < replicas) {
       violations.report(
           this,

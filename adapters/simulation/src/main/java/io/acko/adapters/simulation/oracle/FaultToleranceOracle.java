@@ -99,7 +99,8 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
                 check(claim.lostWithNode(), node -> node);
                 check(claim.lostWithZone(), SimulatedKubernetes::zoneOf);
               });
-      if (change.after().clusterStatus().copies().get("test") instanceof Copies.Counted claim) {
+      if (change.after().clusterStatus().copies().get(client.namespace())
+          instanceof Copies.Counted claim) {
         checkCopies(claim);
       }
     }
@@ -111,7 +112,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
       aerospike
           .server(pod.key())
           .filter(Server::isRunning)
-          .flatMap(server -> server.nodeNamespace("test"))
+          .flatMap(server -> server.nodeNamespace(client.namespace()))
           .ifPresent(data -> running.put(pod.key().name(), data));
     }
     Map<String, List<String>> holders = new TreeMap<>();
@@ -142,7 +143,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
       aerospike
           .server(pod.key())
           .filter(Server::isRunning)
-          .flatMap(server -> server.nodeNamespace("test"))
+          .flatMap(server -> server.nodeNamespace(client.namespace()))
           .map(client::currentIn)
           .orElse(List.of())
           .forEach(
@@ -172,7 +173,11 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
         store.list(Kinds.POD).stream()
             .flatMap(pod -> aerospike.server(pod.key()).stream())
             .flatMap(
-                server -> server.nodeNamespace("test").flatMap(data -> data.record(key)).stream())
+                server ->
+                    server
+                        .nodeNamespace(client.namespace())
+                        .flatMap(data -> data.record(key))
+                        .stream())
             .distinct()
             .toList();
     return versions.size() > 1

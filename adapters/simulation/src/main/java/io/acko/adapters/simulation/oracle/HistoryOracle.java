@@ -33,8 +33,6 @@ import java.util.Optional;
  * cluster again. A lost or reverted write needs an {@link Exemption} from that {@link Incident}.
  */
 public final class HistoryOracle implements Oracle, MeshListener {
-  private static final String NAMESPACE = "test";
-
   /** How long the other servers can take to notice a failure (server 8.1.2: up to 2.9 s). */
   private static final Duration DETECTION_TIME = Duration.ofSeconds(3);
 
@@ -81,7 +79,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
     this.client = client;
     this.exemptions = exemptions;
     this.violations = violations;
-    this.consent = new UserConsent(store);
+    this.consent = new UserConsent(store, client.namespace());
   }
 
   /** Returns whether any acknowledged write has been lost so far. */
@@ -171,8 +169,8 @@ public final class HistoryOracle implements Oracle, MeshListener {
   @Override
   public void stopped(Server server) {
     clocksDiffered |= server.clock(0) != 0;
-    if (server.nodeNamespace(NAMESPACE).isPresent()) {
-      incident().addStop((int) server.setting(NAMESPACE, "replication-factor"));
+    if (server.nodeNamespace(client.namespace()).isPresent()) {
+      incident().addStop((int) server.setting(client.namespace(), "replication-factor"));
     }
   }
 
@@ -194,9 +192,9 @@ public final class HistoryOracle implements Oracle, MeshListener {
   }
 
   /** Returns the part of all records that the server holds, from 0 to 1. */
-  private static double share(Server server) {
+  private double share(Server server) {
     return server
-        .nodeNamespace(NAMESPACE)
+        .nodeNamespace(client.namespace())
         .map(NodeNamespace::partitionTable)
         .map(table -> (double) table.replicas() / table.members().size())
         .orElse(0.0);
@@ -240,7 +238,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
       replicas =
           servers
               .getFirst()
-              .nodeNamespace(NAMESPACE)
+              .nodeNamespace(client.namespace())
               .map(NodeNamespace::partitionTable)
               .map(PartitionTable::replicas)
               .orElse(1);
@@ -297,7 +295,10 @@ public final class HistoryOracle implements Oracle, MeshListener {
   }
 
   private List<AuditResult.Lost> lost(Server through) {
-    return aerospike.mesh().through(through, NAMESPACE, engine.now().toEpochMilli()).stream()
+    return aerospike
+        .mesh()
+        .through(through, client.namespace(), engine.now().toEpochMilli())
+        .stream()
         .flatMap(path -> client.audit(path::read).stream())
         .filter(AuditResult.Lost.class::isInstance)
         .map(AuditResult.Lost.class::cast)

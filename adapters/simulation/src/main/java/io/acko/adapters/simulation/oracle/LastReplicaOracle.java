@@ -20,8 +20,6 @@ import java.util.TreeSet;
  * <p>A single node, or a node that is repaired after a failure, may instead keep it on a PVC.
  */
 public final class LastReplicaOracle implements Oracle {
-  private static final String NAMESPACE = "test";
-
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final SimulatedClient client;
@@ -122,6 +120,7 @@ public final class LastReplicaOracle implements Oracle {
 
   /** Returns the keys for which the server has the acknowledged value. */
   private Set<String> held(Server server) {
-    return new TreeSet<>(server.nodeNamespace(NAMESPACE).map(client::currentIn).orElse(List.of()));
+    return new TreeSet<>(
+        server.nodeNamespace(client.namespace()).map(client::currentIn).orElse(List.of()));
   }
 }

@@ -12,9 +12,8 @@ import java.util.TreeSet;
 
 /** Tracks for which pods the user accepts the loss of the client's records. */
 final class UserConsent {
-  private static final String NAMESPACE = "test";
-
   private final ObjectStore store;
+  private final String namespace;
 
   /** Consent covers the pods that exist while it is valid, because the operator acts later. */
   private final Set<String> pods = new TreeSet<>();
@@ -22,7 +21,8 @@ final class UserConsent {
   private boolean coversChange;
   private boolean permanent;
 
-  UserConsent(ObjectStore store) {
+  UserConsent(ObjectStore store, String namespace) {
+    this.namespace = namespace;
     this.store = store;
   }
 
@@ -35,9 +35,9 @@ final class UserConsent {
               ? coversChange
                   && value.isPresent()
                   && cluster.generation() == change.before().generation()
-              : DataLossOverride.namespacesIn(value.orElse("")).contains(NAMESPACE);
+              : DataLossOverride.namespacesIn(value.orElse("")).contains(namespace);
       permanent =
-          cluster.spec().map("lifecycle").list("cacheNamespaces").texts().contains(NAMESPACE);
+          cluster.spec().map("lifecycle").list("cacheNamespaces").texts().contains(namespace);
     }
     if (coversChange || permanent) {
       store.list(Kinds.POD).forEach(pod -> pods.add(pod.uid().text()));

@@ -30,8 +30,6 @@ import java.util.TreeSet;
  * only the other copy is required.
  */
 public final class WipeOracle implements Oracle, MeshListener {
-  private static final String NAMESPACE = "test";
-
   private final ObjectStore store;
   private final Mesh mesh;
   private final SimulatedClient client;
@@ -140,7 +138,7 @@ public final class WipeOracle implements Oracle, MeshListener {
   @Override
   public void erased(String volume, List<NodeNamespace> data) {
     for (NodeNamespace erased : data) {
-      if (erased.namespace().equals(NAMESPACE)
+      if (erased.namespace().equals(client.namespace())
           && isExistingPvc(volume)
           && erased.node() instanceof Server server) {
         check(server, erased);
@@ -168,7 +166,7 @@ public final class WipeOracle implements Oracle, MeshListener {
     }
     Set<String> last = new TreeSet<>(client.currentIn(erased));
     mesh.data().stream()
-        .filter(other -> other.namespace().equals(NAMESPACE) && isReadable(other))
+        .filter(other -> other.namespace().equals(client.namespace()) && isReadable(other))
         .flatMap(other -> client.currentIn(other).stream())
         .forEach(last::remove);
     // What the others evicted while this node was away is judged by the HistoryOracle.
@@ -182,7 +180,7 @@ public final class WipeOracle implements Oracle, MeshListener {
       violations.report(this, "node " + server + " was wiped with the last copy of " + last);
     } else if (!isRepair
         && restarted.contains(podUid(server))
-        && mesh.running().size() < server.setting(NAMESPACE, "replication-factor")) {
+        && mesh.running().size() < server.setting(client.namespace(), "replication-factor")) {
       if (accepted.contains(podUid(server))) {
         exemptions.use(Exemption.USER_CONSENT);
       } else {

@@ -9,6 +9,9 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /** An Aerospike client that writes continuously through random nodes. */
 public final class ClientLoad {
@@ -22,7 +25,8 @@ public final class ClientLoad {
   private final int keys;
   private final Duration pause;
   private final RandomStream random;
-  private final SimulatedClient client = new SimulatedClient(this::connection);
+  private final SimulatedClient client;
+  private long added;
   private long writes;
   private long acknowledged;
 
@@ -38,6 +42,7 @@ public final class ClientLoad {
     this.keys = keys;
     this.pause = pause;
     this.random = env.engine().seed().stream(random);
+    this.client = new SimulatedClient(namespace, this::connection);
     env.register(this);
   }
 
@@ -57,6 +62,13 @@ public final class ClientLoad {
   void fill() {
     for (int key = 0; key < keys; key++) {
       write("rest-" + key);
+    }
+  }
+
+  /** Writes this many further records that are never rewritten. */
+  public void add(int count) {
+    for (int i = 0; i < count; i++) {
+      write("rest-added-" + added++);
     }
   }
 
@@ -99,13 +111,32 @@ public final class ClientLoad {
     return lost().size();
   }
 
+  /**
+   * Returns the acknowledged writes that cannot return. A stable cluster must serve them. In any
+   * other, they may also be on a server that is cut off or on the volume of a stopped one.
+   */
+  public List<String> lostPermanently() {
+    if (new TrueClusterHealth(env).isHealthy()) {
+      return lost();
+    }
+    Set<String> keys = new TreeSet<>(lostKeys(_ -> new DataPath.Read.NotFound()));
+    env.aerospike().mesh().data().stream()
+        .filter(data -> data.namespace().equals(namespace))
+        .flatMap(data -> client.currentIn(data).stream())
+        .forEach(keys::remove);
+    return List.copyOf(keys);
+  }
+
   List<String> lost() {
     Optional<DataPath> path =
         env.user().pods().stream()
             .flatMap(pod -> env.aerospike().through(pod.key(), namespace).stream())
             .findFirst();
-    return path.stream()
-        .flatMap(through -> client.audit(through::read).stream())
+    return path.map(through -> lostKeys(through::read)).orElse(List.of());
+  }
+
+  private List<String> lostKeys(Function<String, DataPath.Read> reading) {
+    return client.audit(reading).stream()
         .filter(AuditResult.Lost.class::isInstance)
         .map(lost -> ((AuditResult.Lost) lost).key())
         .toList();

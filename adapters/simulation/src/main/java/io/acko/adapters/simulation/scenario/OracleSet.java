@@ -51,7 +51,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates the oracles of a run and registers them as listeners. */
-final class OracleSet {
+public final class OracleSet {
   private final OracleViolations violations;
   private final ConvergenceOracle convergence;
   private final IdempotenceOracle idempotence;
@@ -68,7 +68,7 @@ final class OracleSet {
   }
 
   /** The oracles of a cluster take every write for one of its reconciles, so backups do without. */
-  OracleSet(SimulationEnvironment env, boolean ofCluster) {
+  public OracleSet(SimulationEnvironment env, boolean ofCluster) {
     SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();
     violations = new OracleViolations(engine);
@@ -135,8 +135,9 @@ final class OracleSet {
   }
 
   /** Adds the oracles for a scripted scenario in which no write may be lost, whatever the cause. */
-  DurabilityOracle checkDurability(SimulationEnvironment env, SimulatedClient client) {
-    checkDisruptions(env, client, history(env, new SimulatedClient(Optional::empty)));
+  public DurabilityOracle checkDurability(SimulationEnvironment env, SimulatedClient client) {
+    checkDisruptions(
+        env, client, history(env, new SimulatedClient(client.namespace(), Optional::empty)));
     return new DurabilityOracle(client, violations);
   }
 
@@ -203,7 +204,7 @@ final class OracleSet {
 
   /** Adds the oracles for what a restart or a hibernation does to the storage. */
   void checkStorage(SimulationEnvironment env, SimulatedClient client) {
-    checkWipes(env, client, history(env, new SimulatedClient(Optional::empty)));
+    checkWipes(env, client, history(env, new SimulatedClient(client.namespace(), Optional::empty)));
     checkMetadata(env);
   }
 
@@ -242,7 +243,7 @@ final class OracleSet {
     return exemptions;
   }
 
-  OracleViolations violations() {
+  public OracleViolations violations() {
     return violations;
   }
 
@@ -264,6 +265,11 @@ final class OracleSet {
 
   WriteBudgetOracle writeBudget() {
     return writeBudget;
+  }
+
+  /** Like {@link #ended}, for a test that may leave the breaker open. */
+  public void endedInAnyState() {
+    all.stream().filter(oracle -> !(oracle instanceof BreakerExitOracle)).forEach(Oracle::ended);
   }
 
   void ended() {

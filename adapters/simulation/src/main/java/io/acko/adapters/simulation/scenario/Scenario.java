@@ -5,7 +5,6 @@ import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -18,7 +17,6 @@ import java.util.Optional;
  * @param injectedBug a bug injected into the operator
  * @param servers the timing of the simulated Aerospike nodes
  * @param setupHook a hook that runs after setup
- * @param wiring how the operator is connected to the simulated adapters
  */
 public record Scenario(
     long seed,
@@ -28,8 +26,7 @@ public record Scenario(
     long lostResponse,
     InjectedBug injectedBug,
     MeshSettings servers,
-    SetupHook setupHook,
-    OperatorWiring wiring) {
+    SetupHook setupHook) {
 
   private Scenario(long seed, Profile profile, Optional<CrashPlan> crashes) {
     this(
@@ -40,8 +37,7 @@ public record Scenario(
         0,
         InjectedBug.NONE,
         MeshSettings.fast(),
-        SetupHook.NONE,
-        OperatorWiring.DIRECT);
+        SetupHook.NONE);
   }
 
   /** Returns a {@link Profile#SWARM} scenario. */
@@ -123,53 +119,30 @@ public record Scenario(
   /** Returns this scenario with scripted choices. */
   public Scenario withChoices(ChoiceScript list) {
     return new Scenario(
-        seed,
-        profile,
-        Optional.of(list),
-        crashes,
-        lostResponse,
-        injectedBug,
-        servers,
-        setupHook,
-        wiring);
+        seed, profile, Optional.of(list), crashes, lostResponse, injectedBug, servers, setupHook);
   }
 
   public Scenario withCrash(CrashPlan plan) {
     return new Scenario(
-        seed,
-        profile,
-        choices,
-        Optional.of(plan),
-        lostResponse,
-        injectedBug,
-        servers,
-        setupHook,
-        wiring);
+        seed, profile, choices, Optional.of(plan), lostResponse, injectedBug, servers, setupHook);
   }
 
   public Scenario withLostResponse(long write) {
-    return new Scenario(
-        seed, profile, choices, crashes, write, injectedBug, servers, setupHook, wiring);
+    return new Scenario(seed, profile, choices, crashes, write, injectedBug, servers, setupHook);
   }
 
   public Scenario withServers(MeshSettings kind) {
     return new Scenario(
-        seed, profile, choices, crashes, lostResponse, injectedBug, kind, setupHook, wiring);
+        seed, profile, choices, crashes, lostResponse, injectedBug, kind, setupHook);
   }
 
   public Scenario with(InjectedBug injected) {
     return new Scenario(
-        seed, profile, choices, crashes, lostResponse, injected, servers, setupHook, wiring);
+        seed, profile, choices, crashes, lostResponse, injected, servers, setupHook);
   }
 
   public Scenario with(SetupHook hook) {
-    return new Scenario(
-        seed, profile, choices, crashes, lostResponse, injectedBug, servers, hook, wiring);
-  }
-
-  public Scenario wiredBy(OperatorWiring other) {
-    return new Scenario(
-        seed, profile, choices, crashes, lostResponse, injectedBug, servers, setupHook, other);
+    return new Scenario(seed, profile, choices, crashes, lostResponse, injectedBug, servers, hook);
   }
 
   /** Returns whether only the user acts, and nothing fails. */

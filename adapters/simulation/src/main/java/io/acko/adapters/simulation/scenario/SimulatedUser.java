@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A user who edits the cluster and its objects, as with kubectl. */
 public final class SimulatedUser {
@@ -206,7 +207,8 @@ public final class SimulatedUser {
         .isPresent();
   }
 
-  void edit(java.util.function.UnaryOperator<JsonObject> change) {
+  /** Changes the stored cluster, without validation. */
+  public void edit(UnaryOperator<JsonObject> change) {
     store.edit(StoreWriter.USER, ObjectKey.of(key), WriteCondition.ANY, change);
   }
 

@@ -56,7 +56,6 @@ public final class Simulation implements OperatorListener {
     env.kubernetes().store().listen(coverage);
     env.kubernetes().api().observe(coverage);
     env.aerospike().mesh().listen(coverage);
-    env.operator().setWiring(scenario.wiring());
     env.operator().injectedBug(scenario.injectedBug());
     scenario.crashes().ifPresent(env.operator()::setCrashPlan);
     if (scenario.lostResponse() > 0) {

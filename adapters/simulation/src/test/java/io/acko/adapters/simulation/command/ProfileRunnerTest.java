@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.operator.InjectedBug;
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.application.reconcile.IoRequest;
@@ -45,8 +44,7 @@ class ProfileRunnerTest {
             recording -> {
               shown.add(recording);
               return recording.passed() ? 0 : 1;
-            },
-            OperatorWiring.DIRECT);
+            });
 
     int code = worlds.shrunk(() -> Scenario.of(NOISY).with(FAULT));
 

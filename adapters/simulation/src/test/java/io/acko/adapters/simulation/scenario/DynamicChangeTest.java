@@ -3,19 +3,12 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
-import io.acko.domain.spec.Uid;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,19 +16,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of log levels and of the replication factor with {@code enableDynamicConfigUpdate}. */
+@SimulationTest
 class DynamicChangeTest {
-  private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(1), 300, MeshSettings.loaded());
-  private final OracleSet oracles = new OracleSet(env);
-  private final SpecBuilder spec = env.user().spec().dynamicConfig(true);
-  private final Set<ClusterPhase> phases = EnumSet.noneOf(ClusterPhase.class);
-  private List<Uid> pods = List.of();
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(1, MeshSettings.loaded());
+  private final SpecBuilder spec = cluster.spec().dynamicConfig(true);
+
+  private List<String> pods = List.of();
 
   @BeforeEach
   void start() {
-    env.operator().start();
-    complete();
-    pods = uids();
+    cluster.start();
+    pods = cluster.podUids();
   }
 
   @Test
@@ -53,7 +44,9 @@ class DynamicChangeTest {
       complete();
       assertAppliedWithoutRestart();
     }
-    assertThat(phases).doesNotContain(ClusterPhase.ROLLING_RESTART);
+    assertThat(cluster.timeline())
+        .anyMatch(line -> line.contains("phase Completed"))
+        .noneMatch(line -> line.contains("phase RollingRestart"));
   }
 
   @Test
@@ -63,10 +56,10 @@ class DynamicChangeTest {
     complete();
     assertAppliedWithoutRestart();
 
-    spec.operation("PodRestart", "one", env.user().pods().getFirst().key().name());
+    spec.operation("PodRestart", "one", cluster.pods().getFirst().name());
     complete();
-    assertThat(uids()).isNotEqualTo(pods);
-    pods = uids();
+    assertThat(cluster.podUids()).isNotEqualTo(pods);
+    pods = cluster.podUids();
     assertAppliedWithoutRestart();
 
     spec.logLevels(List.of()).replicationFactor(2);
@@ -78,11 +71,12 @@ class DynamicChangeTest {
   @ValueSource(booleans = {true, false})
   @Tag("full")
   void secondChangeDuringMigrationsRestartsNoPod(boolean revert) {
-    spec.replicationFactor(3).logLevels(List.of("any warning"));
-    env.user().applySpec();
-    await(() -> status().migration().filter(one -> one.remainingPartitions() > 0).isPresent());
-    env.engine().run(Duration.ofSeconds(10));
-    assertThat(status().phase().orElseThrow()).isNotEqualTo(ClusterPhase.COMPLETED);
+    cluster.edit(it -> it.replicationFactor(3).logLevels(List.of("any warning")));
+    cluster.await(
+        () ->
+            cluster.status().migration().filter(one -> one.remainingPartitions() > 0).isPresent());
+    cluster.advance(Duration.ofSeconds(10));
+    assertThat(cluster.phase()).isNotEqualTo(ClusterPhase.COMPLETED);
 
     spec.replicationFactor(revert ? 2 : 3).logLevels(revert ? List.of() : List.of("hb debug"));
     complete();
@@ -90,35 +84,13 @@ class DynamicChangeTest {
   }
 
   private void assertAppliedWithoutRestart() {
-    env.engine().run(Duration.ofMinutes(10));
-    new RuntimeConfigOracle(env.kubernetes().store(), env.aerospike(), oracles.violations())
-        .requireDesiredConfig();
-    assertThat(oracles.violations().all()).isEmpty();
-    assertThat(uids()).isEqualTo(pods);
-    assertThat(status().condition(ConditionType.REVISION_PENDING)).isEmpty();
+    cluster.advance(Duration.ofMinutes(10));
+    cluster.oracles().requireRuntimeConfig(cluster.env());
+    assertThat(cluster.podUids()).isEqualTo(pods);
+    assertThat(cluster.condition(ConditionType.REVISION_PENDING)).isEmpty();
   }
 
   private void complete() {
-    env.user().applySpec();
-    await(
-        () -> {
-          status().phase().ifPresent(phases::add);
-          return status().observedGeneration() == env.user().cluster().orElseThrow().generation()
-              && status().phase().equals(Optional.of(ClusterPhase.COMPLETED));
-        });
-  }
-
-  private void await(SimulationEngine.Condition condition) {
-    assertThat(env.engine().runUntil(condition, Duration.ofHours(1)))
-        .as(() -> status().phaseReason())
-        .isTrue();
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
-  }
-
-  private List<Uid> uids() {
-    return env.user().pods().stream().map(StoredObject::uid).toList();
+    cluster.edit(_ -> {}).awaitReady();
   }
 }

@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -11,19 +13,21 @@ import io.acko.domain.Statuses;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.HibernationState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hibernation entry in the status alone must not exempt the operator from the oracles. */
+@SimulationTest
 class HibernationOracleTest {
-  private final HibernationFixture cluster = new HibernationFixture(1);
-  private final SimulationEnvironment env = cluster.env;
+  private final WhiteBoxCluster cluster = Hibernations.cluster(1);
+  private final SimulationEnvironment env = cluster.env();
 
   @Test
   void detectsUnrequestedHibernation() {
-    cluster.start();
+    Hibernations.start(cluster);
     var stored = env.user().cluster().orElseThrow();
     var status = stored.clusterStatus();
     HibernationState sleep =
@@ -45,11 +49,11 @@ class HibernationOracleTest {
   @Test
   @Tag("full")
   void detectsScaleToZeroAfterResume() {
-    cluster.start();
-    cluster.hibernate();
-    cluster.setHibernated(false);
-    long hibernated = cluster.load.acknowledged();
-    cluster.await(() -> cluster.load.acknowledged() > hibernated);
+    Hibernations.start(cluster);
+    Hibernations.hibernate(cluster);
+    cluster.edit(spec -> spec.hibernated(false));
+    long hibernated = cluster.client().acknowledged();
+    cluster.await(() -> cluster.client().acknowledged() > hibernated);
 
     assertScaleToZeroIsDetected();
   }
@@ -58,8 +62,9 @@ class HibernationOracleTest {
   @Tag("full")
   void detectsResumeWithAnotherServerVersion() {
     String image = "aerospike:ce-8.1.2.0";
-    cluster.start();
-    cluster.hibernate();
+    Hibernations.start(cluster);
+    Hibernations.hibernate(cluster);
+    cluster.expectViolations("ResumeOracle");
     env.operator()
         .injectedBug(
             InjectedBugs.alteringStatus(
@@ -68,19 +73,66 @@ class HibernationOracleTest {
                         status.appliedSpec().orElseThrow().with("image", JsonValue.of(image)))));
 
     cluster.spec().image(image);
-    cluster.setHibernated(true);
-    env.engine().run(Duration.ofMinutes(1));
-    cluster.setHibernated(false);
-    cluster.await(() -> env.user().pods().size() == cluster.spec().size());
+    cluster.edit(spec -> spec.hibernated(true));
+    cluster.advance(Duration.ofMinutes(1));
+    cluster.edit(spec -> spec.hibernated(false));
+    cluster.await(() -> cluster.pods().size() == cluster.spec().size());
+  }
 
-    assertThat(cluster.oracles.violations().all())
+  @Test
+  @Tag("full")
+  void indexAndUdfSurviveHibernation() {
+    hibernateUnderStorageOracles();
+
+    assertThat(Hibernations.resume(cluster)).isEmpty();
+  }
+
+  @Test
+  @Tag("full")
+  void detectsMetadataLostInHibernation() {
+    hibernateUnderStorageOracles();
+    cluster.expectViolations("MetadataOracle");
+
+    pvcs().forEach(pvc -> env.aerospike().mesh().wipe(pvc + "/aerospike-smd"));
+
+    assertThat(Hibernations.resume(cluster)).isEmpty();
+    cluster.oracles().ended();
+    assertThat(cluster.oracles().violations().all())
         .extracting(OracleViolation::oracle)
-        .contains("ResumeOracle");
+        .containsOnly("MetadataOracle");
+  }
+
+  @Test
+  @Tag("full")
+  void detectsWipeAfterHibernationAndOfLastCopy() {
+    hibernateUnderStorageOracles();
+    cluster.expectViolations("WipeOracle").acceptDataLoss("test");
+
+    pvcs().stream()
+        .limit(2)
+        .forEach(pvc -> env.aerospike().mesh().empty(pvc, "/opt/aerospike/data/test.dat"));
+
+    assertThat(cluster.oracles().violations().all())
+        .extracting(OracleViolation::message)
+        .satisfiesExactly(
+            first -> assertThat(first).contains("had not restarted it"),
+            second -> assertThat(second).contains("had not restarted it"),
+            third -> assertThat(third).contains("with the last copy"));
+  }
+
+  private void hibernateUnderStorageOracles() {
+    cluster.oracles().checkStorage(env, cluster.client().client());
+    Hibernations.start(cluster);
+    Hibernations.hibernate(cluster);
+  }
+
+  private List<String> pvcs() {
+    return env.kubernetes().store().list(Kinds.PVC).stream().map(pvc -> pvc.uid().text()).toList();
   }
 
   private void assertScaleToZeroIsDetected() {
-    assertThat(env.user().cluster().orElseThrow().clusterStatus().operatorState().hibernation())
-        .isPresent();
+    assertThat(cluster.status().operatorState().hibernation()).isPresent();
+    cluster.expectViolations("OneDisruptionOracle", "LastReplicaOracle");
     var store = env.kubernetes().store();
     env.user().pods().reversed().stream()
         .skip(1)
@@ -93,9 +145,5 @@ class HibernationOracleTest {
             store.list(Kinds.STATEFUL_SET).iterator().next().key(),
             WriteCondition.ANY,
             set -> set.with("spec", set.map("spec").with("replicas", JsonValue.of(0))));
-
-    assertThat(cluster.oracles.violations().all())
-        .extracting(OracleViolation::oracle)
-        .contains("OneDisruptionOracle", "LastReplicaOracle");
   }
 }

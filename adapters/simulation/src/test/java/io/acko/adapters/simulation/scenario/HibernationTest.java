@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.application.reconcile.IoRequest;
@@ -14,40 +16,37 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hibernation under client writes. {@link CrashDuringChangeTest} covers operator crashes. */
+@SimulationTest
 class HibernationTest {
-  private final HibernationFixture cluster = new HibernationFixture(11);
-  private final SimulationEnvironment env = cluster.env;
+  private final WhiteBoxCluster cluster = Hibernations.cluster(11);
+  private final SimulationEnvironment env = cluster.env();
 
   @Test
   @Tag("full")
   void resumesAllPodsBeforeApplyingSpecChanges() {
     cluster.spec().racks(2).size(4);
-    cluster.start();
+    Hibernations.start(cluster);
 
-    cluster.hibernate();
-    env.engine().run(Duration.ofHours(10));
-    cluster.spec().racks(1).size(3).image("aerospike:ce-8.1.2.0");
-    env.user().applySpec();
-    env.engine().run(Duration.ofHours(1));
+    Hibernations.hibernate(cluster);
+    cluster.advance(Duration.ofHours(10));
+    cluster.edit(spec -> spec.racks(1).size(3).image("aerospike:ce-8.1.2.0"));
+    cluster.advance(Duration.ofHours(1));
     assertThat(env.kubernetes().store().list(Kinds.PVC)).hasSize(4);
-    cluster.resume();
+    assertThat(Hibernations.resume(cluster)).isEmpty();
 
-    assertThat(env.user().pods()).hasSize(3);
-    assertThat(cluster.oracles.violations().all()).isEmpty();
+    assertThat(cluster.pods()).hasSize(3);
   }
 
   /** Half of the nodes keep running for a while and are reachable by clients. */
   @Test
   void operatorOutageBetweenRacksLosesNoWrites() {
     cluster.spec().racks(2).size(4).replicationFactor(1);
-    cluster.start();
+    Hibernations.start(cluster);
 
     assertThat(hibernateWithOutageBetweenRacks())
         .as("writes accepted by half of the nodes")
         .isZero();
-    cluster.resume();
-
-    assertThat(cluster.oracles.violations().all()).isEmpty();
+    assertThat(Hibernations.resume(cluster)).isEmpty();
   }
 
   /** Control for the test above. */
@@ -55,15 +54,14 @@ class HibernationTest {
   @Tag("full")
   void losesWritesWithoutMinClusterSize() {
     cluster.spec().racks(2).size(4).replicationFactor(1);
-    cluster.start();
+    Hibernations.start(cluster);
     env.operator().injectedBug(new DroppedCommands());
+    cluster.acceptDataLoss("test");
 
     assertThat(hibernateWithOutageBetweenRacks())
         .as("writes accepted by half of the nodes")
         .isPositive();
-    cluster.resume();
-
-    assertThat(cluster.oracles.violations().all()).isNotEmpty();
+    assertThat(Hibernations.resume(cluster)).isNotEmpty();
   }
 
   /** Drops all Aerospike commands and reports success. */
@@ -77,15 +75,15 @@ class HibernationTest {
   }
 
   private long hibernateWithOutageBetweenRacks() {
-    cluster.setHibernated(true);
+    cluster.edit(spec -> spec.hibernated(true));
     cluster.await(this::isOneRackScaledToZero);
     env.operator().lease().setHeld(false);
-    cluster.await(() -> env.user().pods().size() == 2);
-    long before = cluster.load.acknowledged();
-    env.engine().run(Duration.ofSeconds(20));
-    long taken = cluster.load.acknowledged() - before;
+    cluster.await(() -> cluster.pods().size() == 2);
+    long before = cluster.client().acknowledged();
+    cluster.advance(Duration.ofSeconds(20));
+    long taken = cluster.client().acknowledged() - before;
     env.operator().lease().setHeld(true);
-    cluster.await(ClusterPhase.HIBERNATED);
+    cluster.awaitPhase(ClusterPhase.HIBERNATED);
     return taken;
   }
 

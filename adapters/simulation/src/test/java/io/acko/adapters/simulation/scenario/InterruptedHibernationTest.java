@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.status.ClusterPhase;
@@ -12,67 +14,56 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Interruptions while a cluster hibernates or resumes. */
 @Tag("full")
+@SimulationTest
 class InterruptedHibernationTest {
+  private final WhiteBoxCluster cluster = Hibernations.cluster(11);
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 5, 8, 12, 17, 25})
   void hibernatesResumingClusterOnlyWhenStable(int seconds) {
-    HibernationFixture cluster = new HibernationFixture(seconds);
+    cluster.withSeed(seconds);
     cluster.spec().racks(2).size(4);
-    cluster.start();
-    cluster.hibernate();
+    Hibernations.start(cluster);
+    Hibernations.hibernate(cluster);
 
-    cluster.setHibernated(false);
-    cluster.env.engine().run(Duration.ofSeconds(seconds));
-    cluster.hibernate();
-    cluster.resume();
-
-    assertThat(cluster.oracles.violations().all()).isEmpty();
+    cluster.edit(spec -> spec.hibernated(false));
+    cluster.advance(Duration.ofSeconds(seconds));
+    Hibernations.hibernate(cluster);
+    assertThat(Hibernations.resume(cluster)).isEmpty();
   }
 
   /** The restarted server has lost its dynamic min-cluster-size. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void restartJustBeforeHibernationLosesNoWrites(long seed) {
-    HibernationFixture cluster = new HibernationFixture(seed);
+    cluster.withSeed(seed);
     cluster.spec().racks(2).size(4);
-    cluster.start();
+    Hibernations.start(cluster);
 
-    cluster.setHibernated(true);
-    cluster.await(
-        () ->
-            cluster
-                .env
-                .user()
-                .cluster()
-                .filter(one -> one.clusterStatus().operatorState().hibernation().isPresent())
-                .isPresent());
-    ObjectKey last = cluster.env.user().pods().stream().map(StoredObject::key).toList().getLast();
-    cluster.env.kubernetes().crash(last);
-    cluster.await(ClusterPhase.HIBERNATED);
-    cluster.resume();
-
-    assertThat(cluster.oracles.violations().all()).isEmpty();
+    cluster.edit(spec -> spec.hibernated(true));
+    cluster.await(() -> cluster.status().operatorState().hibernation().isPresent());
+    ObjectKey last = cluster.env().user().pods().stream().map(StoredObject::key).toList().getLast();
+    cluster.env().kubernetes().crash(last);
+    cluster.awaitPhase(ClusterPhase.HIBERNATED);
+    assertThat(Hibernations.resume(cluster)).isEmpty();
   }
 
   /** Simulates a restore from a backup without status. */
   @ParameterizedTest(name = "operator running: {0}")
   @ValueSource(booleans = {true, false})
   void resumesAllPodsAfterStatusLoss(boolean operated) {
-    HibernationFixture cluster = new HibernationFixture(11);
     cluster.spec().racks(2).size(4);
-    cluster.start();
-    cluster.hibernate();
+    Hibernations.start(cluster);
+    Hibernations.hibernate(cluster);
 
-    cluster.env.operator().lease().setHeld(operated);
-    cluster.env.user().wipeStatus();
-    cluster.env.engine().run(Duration.ofMinutes(1));
+    cluster.env().operator().lease().setHeld(operated);
+    cluster.env().user().wipeStatus();
+    cluster.advance(Duration.ofMinutes(1));
     cluster.spec().size(2);
-    cluster.setHibernated(false);
-    cluster.env.operator().lease().setHeld(true);
-    cluster.resume();
+    cluster.edit(spec -> spec.hibernated(false));
+    cluster.env().operator().lease().setHeld(true);
+    assertThat(Hibernations.resume(cluster)).isEmpty();
 
-    assertThat(cluster.env.user().pods()).hasSize(2);
-    assertThat(cluster.oracles.violations().all()).isEmpty();
+    assertThat(cluster.pods()).hasSize(2);
   }
 }

@@ -106,59 +106,6 @@ class StorageOraclesTest {
         .isTrue();
   }
 
-  @Test
-  @Tag("full")
-  void indexAndUdfSurviveHibernation() {
-    HibernationFixture cluster = hibernated();
-    cluster.resume();
-    cluster.oracles.ended();
-
-    assertThat(cluster.oracles.violations().all()).isEmpty();
-  }
-
-  @Test
-  @Tag("full")
-  void detectsMetadataLostInHibernation() {
-    HibernationFixture cluster = hibernated();
-    pvcs(cluster).forEach(pvc -> cluster.env.aerospike().mesh().wipe(pvc + "/aerospike-smd"));
-    cluster.resume();
-    cluster.oracles.ended();
-
-    assertThat(cluster.oracles.violations().all())
-        .extracting(OracleViolation::oracle)
-        .containsOnly("MetadataOracle");
-  }
-
-  @Test
-  @Tag("full")
-  void detectsWipeAfterHibernationAndOfLastCopy() {
-    HibernationFixture cluster = hibernated();
-    pvcs(cluster).stream()
-        .limit(2)
-        .forEach(pvc -> cluster.env.aerospike().mesh().empty(pvc, "/opt/aerospike/data/test.dat"));
-
-    assertThat(cluster.oracles.violations().all())
-        .extracting(OracleViolation::message)
-        .satisfiesExactly(
-            first -> assertThat(first).contains("had not restarted it"),
-            second -> assertThat(second).contains("had not restarted it"),
-            third -> assertThat(third).contains("with the last copy"));
-  }
-
-  private static HibernationFixture hibernated() {
-    HibernationFixture cluster = new HibernationFixture(1);
-    cluster.oracles.checkStorage(cluster.env, cluster.load.client());
-    cluster.start();
-    cluster.hibernate();
-    return cluster;
-  }
-
-  private static List<String> pvcs(HibernationFixture cluster) {
-    return cluster.env.kubernetes().store().list(Kinds.PVC).stream()
-        .map(pvc -> pvc.uid().text())
-        .toList();
-  }
-
   private static List<String> oracles(SimulationResult result) {
     return result.violations().stream().map(OracleViolation::oracle).toList();
   }

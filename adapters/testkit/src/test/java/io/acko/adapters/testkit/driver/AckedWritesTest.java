@@ -23,7 +23,7 @@ class AckedWritesTest {
 
   private final VirtualClusterDriver body = new VirtualClusterDriver(41);
   private final TreeSet<String> up = new TreeSet<>();
-  private final SimulatedClient client = new SimulatedClient(this::connection);
+  private final SimulatedClient client = new SimulatedClient("test", this::connection);
 
   private Optional<DataPath> connection() {
     return up.stream().map(body::path).flatMap(Optional::stream).findFirst();

@@ -15,11 +15,18 @@ import java.util.stream.Stream;
 /** A database client that uses any available node and tracks its acknowledged writes. */
 public final class SimulatedClient {
   private final AcknowledgedWrites writeLog = new AcknowledgedWrites();
+  private final String namespace;
   private final Supplier<Optional<DataPath>> connection;
 
   /** Creates a client that obtains a connection for each request. */
-  public SimulatedClient(Supplier<Optional<DataPath>> connection) {
+  public SimulatedClient(String namespace, Supplier<Optional<DataPath>> connection) {
+    this.namespace = namespace;
     this.connection = connection;
+  }
+
+  /** Returns the Aerospike namespace that the connections lead to. */
+  public String namespace() {
+    return namespace;
   }
 
   /** Writes a record and tracks the outcome. */

@@ -12,7 +12,6 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
@@ -49,17 +48,12 @@ public final class DemoScenario {
   private boolean statefulSetsRejected;
 
   public DemoScenario(long seed) {
-    this(seed, OperatorWiring.DIRECT);
-  }
-
-  public DemoScenario(long seed, OperatorWiring wiring) {
     SimulationEnvironment env =
         new SimulationEnvironment(new Seed(seed), TRACE_KEPT, CLUSTER, MeshSettings.fast());
     env.aerospike().setHosts(_ -> HostEnvironment.without(FOREIGN_ADDRESS));
     engine = env.engine();
     kubernetes = env.kubernetes();
     operator = env.operator();
-    operator.setWiring(wiring);
     recorder = new TimelineRecorder(env, CLUSTER);
     kubernetes.api().add(this::rejection);
   }

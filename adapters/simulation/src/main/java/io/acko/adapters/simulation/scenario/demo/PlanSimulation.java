@@ -10,7 +10,6 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.operator.SimulatedLease;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.scenario.DataLossApprovals;
@@ -42,10 +41,6 @@ public final class PlanSimulation {
   private final DataLossApprovals approvals;
 
   public PlanSimulation(ClusterKey cluster, long seed) {
-    this(cluster, seed, OperatorWiring.DIRECT);
-  }
-
-  public PlanSimulation(ClusterKey cluster, long seed, OperatorWiring wiring) {
     this.cluster = cluster;
     engine = new SimulationEngine(new Seed(seed));
     kubernetes = new SimulatedKubernetes(engine);
@@ -58,7 +53,6 @@ public final class PlanSimulation {
     kubernetes.store().listen(approvals);
     operator = new SimulatedOperator(engine, kubernetes, aerospike);
     operator.addListener(recorder);
-    operator.setWiring(wiring);
     operator.start();
   }
 

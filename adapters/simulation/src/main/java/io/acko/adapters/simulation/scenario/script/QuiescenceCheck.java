@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.script;
 
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
@@ -10,29 +11,41 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks whether a scenario has finished all pending work. */
-record QuiescenceCheck(
-    SimulationEnvironment env, ScriptedNodes nodes, ScriptedApiFaults apiFaults) {
+public final class QuiescenceCheck {
+  private final SimulationEnvironment env;
+  private final ScriptedNodes nodes;
+  private final ScriptedApiFaults apiFaults;
+
+  QuiescenceCheck(SimulationEnvironment env, ScriptedNodes nodes, ScriptedApiFaults apiFaults) {
+    this.env = env;
+    this.nodes = nodes;
+    this.apiFaults = apiFaults;
+  }
 
   /**
    * Whether the spec is applied, the cluster is stable and no fault is active. Runs after every
    * event, so the cheap checks come first.
    */
-  boolean isQuiescent() {
+  public boolean isQuiescent() {
     return isCompleted()
         && env.operator().isAlive()
         && env.operator().lease().isLeader()
         && apiFaults.isInactive()
         && !nodes.isDraining()
-        && new TrueClusterHealth(env).isHealthy();
+        && new TrueClusterHealth(env).isHealthy()
+        && env.aerospike().mesh().running().stream().noneMatch(Server::isCutOff);
   }
 
   /** Whether the cluster is hibernated as requested. */
-  boolean isHibernated() {
+  public boolean isHibernated() {
     return hasReached(ClusterPhase.HIBERNATED) && apiFaults.isInactive();
   }
 
   /** Describes what is still pending. */
-  String pendingWork() {
+  public String pendingWork() {
+    if (!env.operator().isAlive()) {
+      return "the operator is not running";
+    }
     List<String> unscheduled =
         env.kubernetes().store().list(Kinds.POD).stream()
             .filter(pod -> pod.pod().node().isEmpty())

@@ -49,9 +49,20 @@ public sealed interface ScriptAction {
    * Fails a fraction of the operator's API writes for some time.
    *
    * @param rate from 0 to 1
+   * @param kinds the kinds of object whose writes fail; empty for all
    */
-  record ApiErrors(String description, ApiFault fault, double rate, Duration duration)
-      implements ScriptAction {}
+  record ApiErrors(
+      String description, ApiFault fault, double rate, Duration duration, List<String> kinds)
+      implements ScriptAction {
+    public ApiErrors {
+      kinds = List.copyOf(kinds);
+    }
+
+    /** Errors for every kind of object. */
+    public ApiErrors(String description, ApiFault fault, double rate, Duration duration) {
+      this(description, fault, rate, duration, List.of());
+    }
+  }
 
   /** Delays the responses of a pod's Aerospike server for some time. */
   record Slow(String pod, Duration by, Duration length) implements ScriptAction {}

@@ -6,17 +6,17 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Executes scenario actions and adds them to the timeline. */
-final class ScriptActionExecutor {
+public final class ScriptActionExecutor {
   /** Time from the last renewal until the leader lease expires. */
   private static final Duration LEASE = Duration.ofSeconds(15);
 
@@ -24,28 +24,39 @@ final class ScriptActionExecutor {
   private final ClusterKey cluster;
   private final ScriptedNodes nodes;
   private final ScriptedApiFaults apiFaults;
-  private final TimelineRecorder recorder;
+  private final BiConsumer<EventLog.Actor, String> timeline;
   private final Map<String, Slowness> slow = new TreeMap<>();
 
   private record Slowness(Duration by, Instant until) {}
 
-  ScriptActionExecutor(
+  /** Creates this many Kubernetes nodes. */
+  public ScriptActionExecutor(
       SimulationEnvironment env,
       ClusterKey cluster,
-      ScriptedNodes nodes,
-      ScriptedApiFaults apiFaults,
-      TimelineRecorder recorder) {
+      int nodeCount,
+      BiConsumer<EventLog.Actor, String> timeline) {
     this.env = env;
     this.cluster = cluster;
-    this.nodes = nodes;
-    this.apiFaults = apiFaults;
-    this.recorder = recorder;
+    this.nodes = new ScriptedNodes(env, nodeCount, timeline);
+    this.apiFaults = new ScriptedApiFaults(env.engine());
+    this.timeline = timeline;
     env.kubernetes().api().add(apiFaults);
     env.aerospike().queue(pod -> delay(pod.key().name()));
   }
 
+  /** Returns the check for whether the actions have taken their full effect. */
+  public QuiescenceCheck quiescence() {
+    return new QuiescenceCheck(env, nodes, apiFaults);
+  }
+
+  /** Ends all API server faults before their time. */
+  public void endApiFaults() {
+    fault("the API server accepts writes again");
+    apiFaults.end();
+  }
+
   /** Executes an action. Returns an error message if that is not possible. */
-  Optional<String> perform(ScriptAction scriptAction) {
+  public Optional<String> perform(ScriptAction scriptAction) {
     return switch (scriptAction) {
       case ScriptAction.Apply apply -> done(() -> apply(apply));
       case ScriptAction.Drain(String reference) ->
@@ -167,10 +178,10 @@ final class ScriptActionExecutor {
   }
 
   private void user(String text) {
-    recorder.add(EventLog.Actor.USER, text);
+    timeline.accept(EventLog.Actor.USER, text);
   }
 
   private void fault(String text) {
-    recorder.add(EventLog.Actor.FAULT, text);
+    timeline.accept(EventLog.Actor.FAULT, text);
   }
 }

@@ -7,7 +7,6 @@ import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.operator.OperatorWiring;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.scenario.ClientLoad;
@@ -34,7 +33,6 @@ public final class ScriptRunner {
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
   private final TimelineRecorder recorder;
-  private final ScriptedNodes nodes;
   private final ScriptActionExecutor executor;
   private final QuiescenceCheck quiescence;
   private final DisruptedPods disrupted = new DisruptedPods();
@@ -51,11 +49,9 @@ public final class ScriptRunner {
             script.cluster(),
             speed(script.migrationSlowdown()));
     engine = env.engine();
-    ScriptedApiFaults apiFaults = new ScriptedApiFaults(engine);
     recorder = new TimelineRecorder(env, script.cluster());
-    nodes = new ScriptedNodes(env, script.nodes(), recorder);
-    executor = new ScriptActionExecutor(env, script.cluster(), nodes, apiFaults, recorder);
-    quiescence = new QuiescenceCheck(env, nodes, apiFaults);
+    executor = new ScriptActionExecutor(env, script.cluster(), script.nodes(), recorder::add);
+    quiescence = executor.quiescence();
     violations = new OracleViolations(engine);
     env.operator().addListener(new NoExceptionOracle(violations));
     env.kubernetes().store().listen(disrupted);
@@ -72,14 +68,7 @@ public final class ScriptRunner {
 
   /** Runs the script. The same script always gives the same recording. */
   public static RunRecording run(Script script, String title) {
-    return run(script, title, OperatorWiring.DIRECT);
-  }
-
-  /** Like {@link #run(Script, String)}, with another wiring of the operator. */
-  public static RunRecording run(Script script, String title, OperatorWiring wiring) {
-    ScriptRunner runner = new ScriptRunner(script);
-    runner.env.operator().setWiring(wiring);
-    return runner.run(title);
+    return new ScriptRunner(script).run(title);
   }
 
   private RunRecording run(String title) {

@@ -16,7 +16,11 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   private final RandomStream random;
   private final List<ActiveFault> activeFaults = new ArrayList<>();
 
-  private record ActiveFault(ApiFault fault, double share, Instant until) {}
+  private record ActiveFault(ScriptAction.ApiErrors errors, Instant until) {
+    boolean affects(ObjectKey key) {
+      return errors.kinds().isEmpty() || errors.kinds().contains(key.kind());
+    }
+  }
 
   ScriptedApiFaults(SimulationEngine engine) {
     this.engine = engine;
@@ -24,8 +28,11 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   }
 
   void begin(ScriptAction.ApiErrors action) {
-    activeFaults.add(
-        new ActiveFault(action.fault(), action.rate(), engine.now().plus(action.duration())));
+    activeFaults.add(new ActiveFault(action, engine.now().plus(action.duration())));
+  }
+
+  void end() {
+    activeFaults.clear();
   }
 
   boolean isInactive() {
@@ -35,8 +42,10 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   @Override
   public Optional<ApiFault> fault(FaultInjectingApi.Verb verb, ObjectKey key) {
     for (ActiveFault active : activeFaults) {
-      if (engine.now().isBefore(active.until()) && random.happens(active.share())) {
-        return Optional.of(active.fault());
+      if (engine.now().isBefore(active.until())
+          && active.affects(key)
+          && random.happens(active.errors().rate())) {
+        return Optional.of(active.errors().fault());
       }
     }
     return Optional.empty();

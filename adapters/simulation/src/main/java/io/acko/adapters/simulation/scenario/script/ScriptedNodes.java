@@ -9,7 +9,7 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
-import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
@@ -25,7 +26,7 @@ public final class ScriptedNodes {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   private final SimulationEnvironment env;
-  private final TimelineRecorder recorder;
+  private final BiConsumer<EventLog.Actor, String> timeline;
   private final List<String> names;
   private final EvictionApi evictions;
   private final TreeSet<String> draining = new TreeSet<>();
@@ -33,9 +34,9 @@ public final class ScriptedNodes {
   /** The node that each reference resolved to when first used, since pods move. */
   private final Map<String, String> resolved = new TreeMap<>();
 
-  ScriptedNodes(SimulationEnvironment env, int count, TimelineRecorder recorder) {
+  ScriptedNodes(SimulationEnvironment env, int count, BiConsumer<EventLog.Actor, String> timeline) {
     this.env = env;
-    this.recorder = recorder;
+    this.timeline = timeline;
     names = names(count);
     evictions = new EvictionApi(env.kubernetes().store());
     env.kubernetes().setNodes(names);
@@ -84,7 +85,11 @@ public final class ScriptedNodes {
   private void evict(StoredObject pod, Set<String> rejected) {
     String name = pod.key().name();
     env.engine().addTrace("drain", "evicts", name);
-    if (evictions.evict(StoreWriter.USER, pod.key(), WriteCondition.ANY)
+    // The oracles judge the PDB by a drain. Without a PDB, an eviction is a plain deletion.
+    boolean hasPdb =
+        !env.kubernetes().store().list(ObjectKind.POD_DISRUPTION_BUDGET.kind()).isEmpty();
+    if (evictions.evict(
+            hasPdb ? StoreWriter.DRAIN : StoreWriter.USER, pod.key(), WriteCondition.ANY)
         instanceof WriteResponse.Accepted) {
       report("drain evicts " + name);
     } else if (rejected.add(name)) {
@@ -93,7 +98,7 @@ public final class ScriptedNodes {
   }
 
   private void report(String text) {
-    recorder.add(EventLog.Actor.KUBERNETES, text);
+    timeline.accept(EventLog.Actor.KUBERNETES, text);
   }
 
   void fail(String reference, String node) {

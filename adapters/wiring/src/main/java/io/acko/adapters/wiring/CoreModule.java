@@ -1,4 +1,4 @@
-package io.acko.bootstrap.wiring;
+package io.acko.adapters.wiring;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
@@ -24,15 +24,15 @@ import java.util.function.Predicate;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the
- * real adapters, and {@code acko simulate} with the module of the simulation.
+ * real adapters, and the simulator with that of the simulated ones.
  *
  * <p>Besides the ports it requires a {@code Predicate<ClusterKey>} that selects the clusters of
  * this operator's shard.
  */
-final class CoreModule extends AbstractModule {
+public final class CoreModule extends AbstractModule {
   private final ReconcilePlanner reconciliation;
 
-  CoreModule(ReconcilePlanner reconciliation) {
+  public CoreModule(ReconcilePlanner reconciliation) {
     this.reconciliation = reconciliation;
   }
 

@@ -1,14 +1,12 @@
-package io.acko.adapters.simulation;
+package io.acko.adapters.simulation.operator;
 
 import com.google.inject.AbstractModule;
-import io.acko.adapters.simulation.operator.KubernetesPorts;
-import io.acko.adapters.simulation.operator.OperatorPorts;
-import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.application.port.kubernetes.ClusterEditor;
+import com.google.inject.TypeLiteral;
+import com.google.inject.util.Modules;
+import io.acko.adapters.wiring.CoreModule;
+import io.acko.adapters.wiring.Injectors;
 import io.acko.application.port.kubernetes.ClusterObserver;
-import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
@@ -18,28 +16,33 @@ import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.application.usecase.ReconcileCluster;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
+import java.util.function.Predicate;
 
 /** Binds the ports to simulated adapters, in place of the Kubernetes and Aerospike modules. */
 public final class SimulationModule extends AbstractModule {
-  private final OperatorPorts ports;
+  private static final TypeLiteral<Predicate<ClusterKey>> SHARD = new TypeLiteral<>() {};
 
-  public SimulationModule(OperatorPorts ports) {
-    this.ports = ports;
+  private final SimulatedOperator operator;
+  private final KubernetesPorts kubernetes;
+
+  SimulationModule(SimulatedOperator operator, KubernetesPorts kubernetes) {
+    this.operator = operator;
+    this.kubernetes = kubernetes;
   }
 
-  public SimulationModule(OperatorProcess process) {
-    this(
-        new OperatorPorts(
-            process,
-            process.infoReader(),
-            process.commander(),
-            process.leadership(),
-            process.time()));
+  /** Wires the same core as {@code acko run} for one process of the simulated operator. */
+  ReconcileCluster wire(ReconcilePlanner planner) {
+    return Injectors.wire(
+        Modules.combine(new CoreModule(planner), this),
+        operator.overrides(),
+        ReconcileCluster.class);
   }
 
   @Override
   protected void configure() {
-    KubernetesPorts kubernetes = ports.kubernetes();
     bind(ClusterObserver.class).toInstance(kubernetes.observer());
     bind(LiveVersionReader.class).toInstance(kubernetes.versionReader());
     bind(UnwatchedResourceReader.class).toInstance(kubernetes.unwatchedReader());
@@ -47,15 +50,10 @@ public final class SimulationModule extends AbstractModule {
     bind(ResourceWriter.class).toInstance(kubernetes.writer());
     bind(StatusWriter.class).toInstance(kubernetes.statusWriter());
     bind(EventRecorder.class).toInstance(kubernetes.eventRecorder());
-    bind(AerospikeInfoReader.class).toInstance(ports.infoReader());
-    bind(AerospikeCommander.class).toInstance(ports.commander());
-    bind(LeaderStatus.class).toInstance(ports.leadership());
-    bind(TimeSource.class).toInstance(ports.time());
-    // Only the in-memory API server has the ports that the CLI uses.
-    if (kubernetes instanceof OperatorProcess process) {
-      bind(ForceRetryRequester.class).toInstance(process.annotator());
-      bind(ClusterReader.class).toInstance(process.clusterReader());
-      bind(ClusterEditor.class).toInstance(process.editor());
-    }
+    bind(AerospikeInfoReader.class).toInstance(operator.aerospike().nodes());
+    bind(AerospikeCommander.class).toInstance(operator.aerospike().nodes());
+    bind(LeaderStatus.class).toInstance(operator.leadership());
+    bind(TimeSource.class).toInstance(operator.clock());
+    bind(SHARD).toInstance(_ -> true);
   }
 }

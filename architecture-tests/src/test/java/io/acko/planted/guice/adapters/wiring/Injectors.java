@@ -1,4 +1,4 @@
-package io.acko.planted.guice.bootstrap.wiring;
+package io.acko.planted.guice.adapters.wiring;
 
 import com.google.inject.Guice;
 import com.google.inject.Injector;

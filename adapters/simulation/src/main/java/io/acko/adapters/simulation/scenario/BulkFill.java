@@ -7,12 +7,13 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import java.time.Duration;
 
 /** Fills a stable cluster with records that have a TTL, and take two minutes to load from disk. */
-final class BulkFill {
+public final class BulkFill {
   private static final int RECORD_BYTES = 1024;
 
   private BulkFill() {}
 
-  static void to(SimulationEnvironment env, int percentFull) {
+  /** Fills the only namespace to this percentage of its storage. */
+  public static void to(SimulationEnvironment env, int percentFull) {
     Mesh mesh = env.aerospike().mesh();
     Server first = mesh.running().getFirst();
     long perNode =
@@ -23,7 +24,7 @@ final class BulkFill {
     long perPartition =
         perNode
             * mesh.running().size()
-            / first.setting("test", "replication-factor")
+            / first.setting(first.namespaces().getFirst().namespace(), "replication-factor")
             / BulkRecords.PARTITIONS;
     mesh.setRecordBytes(RECORD_BYTES);
     mesh.fill(

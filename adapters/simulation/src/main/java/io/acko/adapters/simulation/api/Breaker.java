@@ -1,0 +1,12 @@
+package io.acko.adapters.simulation.api;
+
+/**
+ * The circuit breaker, as the status shows it.
+ *
+ * @param open whether retries are suspended; also true during a trial
+ * @param failures the number of consecutive failed reconciles
+ * @param reason the reason of the condition {@code CircuitBreakerOpen}, such as {@code
+ *     PermanentError}
+ * @param message the last error; empty after a success
+ */
+public record Breaker(boolean open, int failures, String reason, String message) {}

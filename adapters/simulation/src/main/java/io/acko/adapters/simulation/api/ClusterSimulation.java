@@ -1,0 +1,154 @@
+package io.acko.adapters.simulation.api;
+
+import com.google.inject.Module;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.scenario.ClientLoad;
+import io.acko.adapters.simulation.scenario.OracleSet;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.script.ScriptActionExecutor;
+import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The running simulation behind a {@link SimulatedCluster}: the model, its oracles and its log. */
+final class ClusterSimulation {
+  private static final int TRACE_KEPT = 300;
+
+  final SimulationEnvironment env;
+  final OracleSet oracles;
+  final ScriptActionExecutor actions;
+  final EventLogRecorder log;
+  final List<Event> events = new ArrayList<>();
+
+  private final ClusterKey key;
+  private final Settings settings;
+  private final Map<String, ClientLoad> clients = new TreeMap<>();
+
+  /** What a test can choose before its simulation exists. */
+  static final class Settings {
+    long seed = 1;
+    int nodes = ClusterSpec.MAX_SIZE + 1;
+    MeshSettings servers = MeshSettings.fast();
+    int trafficKeys = 100;
+    Duration trafficPause = Duration.ofSeconds(1);
+
+    /** The oracles of a cluster cannot tell its writes from those of backups. */
+    boolean hasBackups;
+
+    final List<Module> modules = new ArrayList<>();
+  }
+
+  ClusterSimulation(ClusterKey key, Settings settings) {
+    this.key = key;
+    this.settings = settings;
+    env = new SimulationEnvironment(new Seed(settings.seed), TRACE_KEPT, key, settings.servers);
+    oracles = new OracleSet(env, !settings.hasBackups);
+    log = new EventLogRecorder(env.engine(), store(), key);
+    actions = new ScriptActionExecutor(env, key, settings.nodes, log::add);
+    store().listen(log);
+    store().listen(this::recordEvent);
+    env.operator().addListener(log);
+    settings.modules.forEach(env.operator()::override);
+  }
+
+  private void recordEvent(StoreChange change) {
+    if (change.isOf(Kinds.EVENT)
+        && change.kind() == StoreChange.Kind.ADDED
+        && change.by() == StoreWriter.OPERATOR) {
+      JsonObject event = change.after().written();
+      events.add(
+          new Event(
+              env.engine().clock().elapsed(),
+              event.text("type").orElse(""),
+              event.text("reason").orElse(""),
+              event.text("message").orElse("")));
+    }
+  }
+
+  /** Creates or updates the cluster and its templates. */
+  void apply(ClusterManifest manifest, boolean webhook) {
+    JsonObject cluster =
+        manifest.admit(env.user().cluster().map(ClusterSimulation::withStatus), webhook);
+    if (!manifest.isEdit()) {
+      manifest
+          .templates()
+          .forEach(
+              (name, spec) -> {
+                ObjectKey template = new ObjectKey(Kinds.TEMPLATE, "", name);
+                put(template, template.with(spec), /* isEdit= */ false);
+              });
+    }
+    addClients(cluster.map("spec"));
+    put(ObjectKey.of(key), cluster, manifest.isEdit());
+  }
+
+  private static JsonObject withStatus(StoredObject cluster) {
+    return cluster.body().with("status", StatusMapping.write(cluster.clusterStatus()));
+  }
+
+  private void put(ObjectKey at, JsonObject object, boolean isEdit) {
+    WriteResponse response =
+        store().get(at).isEmpty()
+            ? store().create(StoreWriter.USER, at, object)
+            : store()
+                .edit(
+                    StoreWriter.USER,
+                    at,
+                    WriteCondition.ANY,
+                    stored -> isEdit ? object : updated(stored, object));
+    if (!(response instanceof WriteResponse.Accepted)) {
+      throw new IllegalArgumentException("the API server rejected " + at + ": " + response);
+    }
+  }
+
+  /** Keeps the metadata that others have set, such as the operator's finalizer. */
+  private static JsonObject updated(JsonObject stored, JsonObject object) {
+    return stored
+        .with("metadata", stored.map("metadata").overlaidBy(object.map("metadata")))
+        .with("spec", object.map("spec"));
+  }
+
+  /** The oracles of a client must see the spec that introduces its namespace. */
+  void addClients(JsonObject spec) {
+    spec.map("aerospikeConfig")
+        .objects("namespaces")
+        .flatMap(namespace -> namespace.text("name").stream())
+        .forEach(this::client);
+  }
+
+  ClientLoad client(String namespace) {
+    return clients.computeIfAbsent(namespace, this::newClient);
+  }
+
+  private ClientLoad newClient(String namespace) {
+    ClientLoad load =
+        new ClientLoad(env, namespace, settings.trafficKeys, settings.trafficPause, "load");
+    oracles.checkDurability(env, load.client());
+    return load;
+  }
+
+  Collection<ClientLoad> clients() {
+    return clients.values();
+  }
+
+  private ObjectStore store() {
+    return env.kubernetes().store();
+  }
+}

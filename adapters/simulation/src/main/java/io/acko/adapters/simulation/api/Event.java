@@ -1,0 +1,13 @@
+package io.acko.adapters.simulation.api;
+
+import java.time.Duration;
+
+/**
+ * A Kubernetes Event that the operator recorded.
+ *
+ * @param at the virtual time since the start of the simulation
+ * @param type {@code Normal} or {@code Warning}
+ * @param reason such as {@code PermanentError}
+ * @param message the text that {@code kubectl describe} shows
+ */
+public record Event(Duration at, String type, String reason, String message) {}

@@ -1,0 +1,10 @@
+package io.acko.adapters.simulation.api;
+
+/**
+ * What the simulated clients have written, in all namespaces.
+ *
+ * @param written the records with an acknowledged write
+ * @param lost those of them whose acknowledged value is gone
+ * @param failedWrites the writes that were not acknowledged
+ */
+public record Records(long written, long lost, long failedWrites) {}

@@ -1,0 +1,19 @@
+package io.acko.adapters.simulation.api;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Marks a JUnit Jupiter test class that has a {@link SimulatedCluster} in a field. After each test,
+ * the final checks run. If the test fails for any reason, its stack trace ends with the timeline
+ * and the seed.
+ */
+@ExtendWith(SimulationExtension.class)
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface SimulationTest {}

@@ -1,0 +1,100 @@
+package io.acko.adapters.wiring;
+
+import com.google.inject.Binder;
+import com.google.inject.Binding;
+import com.google.inject.Guice;
+import com.google.inject.Key;
+import com.google.inject.Module;
+import com.google.inject.Singleton;
+import com.google.inject.Stage;
+import com.google.inject.binder.LinkedBindingBuilder;
+import com.google.inject.spi.ConstructorBinding;
+import com.google.inject.spi.Element;
+import com.google.inject.spi.Elements;
+import com.google.inject.spi.InstanceBinding;
+import com.google.inject.spi.LinkedKeyBinding;
+import com.google.inject.spi.ProviderInstanceBinding;
+import com.google.inject.util.Modules;
+import java.lang.reflect.Constructor;
+import java.util.List;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates Guice injectors. No other class uses one. */
+public final class Injectors {
+  /** Guice 7 cannot read line numbers from Java 25 classes, and logs a stack trace about that. */
+  private static final Logger LINE_NUMBERS =
+      Logger.getLogger("com.google.inject.internal.util.LineNumbers");
+
+  private static final Module STRICT =
+      binder -> {
+        binder.requireExplicitBindings();
+        binder.requireAtInjectOnConstructors();
+        binder.requireExactBindingAnnotations();
+        binder.disableCircularProxies();
+      };
+
+  static {
+    LINE_NUMBERS.setLevel(Level.OFF);
+    // By default Guice defines classes with sun.misc.Unsafe, about which the JVM warns. A child
+    // class loader leaves method interception available to other injectors in this JVM.
+    System.getProperties().putIfAbsent("guice_custom_class_loading", "CHILD");
+  }
+
+  private Injectors() {}
+
+  /** Creates an injector for a module and returns one object from it. */
+  public static <T> T wire(Module module, Class<T> type) {
+    return wire(module, List.of(), type);
+  }
+
+  /**
+   * Like {@link #wire(Module, Class)}, but the bindings of a user's modules replace those of the
+   * module. Each replaced binding stays available as {@link BuiltIn}.
+   */
+  public static <T> T wire(Module module, List<Module> overrides, Class<T> type) {
+    // A user's modules may rely on Guice's defaults, such as just-in-time bindings.
+    List<Module> modules =
+        overrides.isEmpty()
+            ? List.of(STRICT, module)
+            : List.of(Binder::disableCircularProxies, override(module, overrides));
+    return Guice.createInjector(Stage.PRODUCTION, modules).getInstance(type);
+  }
+
+  private static Module override(Module module, List<Module> overrides) {
+    List<Element> own = Elements.getElements(Stage.PRODUCTION, module);
+    List<Element> users = Elements.getElements(Stage.PRODUCTION, overrides);
+    Set<Key<?>> replaced = bindings(users).map(Binding::getKey).collect(Collectors.toSet());
+    Module builtIn =
+        binder ->
+            bindings(own)
+                .filter(binding -> replaced.contains(binding.getKey()))
+                .filter(binding -> binding.getKey().getAnnotationType() == null)
+                .forEach(binding -> bindAsBuiltIn(binder, binding));
+    return Modules.override(Elements.getModule(own), builtIn).with(Elements.getModule(users));
+  }
+
+  private static Stream<Binding<?>> bindings(List<Element> elements) {
+    return elements.stream().filter(Binding.class::isInstance).map(element -> (Binding<?>) element);
+  }
+
+  @SuppressWarnings("unchecked") // The constructor of a binding creates the type of its key.
+  private static <T> void bindAsBuiltIn(Binder binder, Binding<T> binding) {
+    LinkedBindingBuilder<T> builtIn =
+        binder.withSource(binding.getSource()).bind(binding.getKey().withAnnotation(BuiltIn.class));
+    switch (binding) {
+      case InstanceBinding<T> instance -> builtIn.toInstance(instance.getInstance());
+      case LinkedKeyBinding<T> link -> builtIn.to(link.getLinkedKey());
+      case ProviderInstanceBinding<T> provider ->
+          builtIn.toProvider(provider.getUserSuppliedProvider()).in(Singleton.class);
+      case ConstructorBinding<T> constructor ->
+          builtIn
+              .toConstructor((Constructor<T>) constructor.getConstructor().getMember())
+              .in(Singleton.class);
+      default -> {} // No port is bound in another way.
+    }
+  }
+}
