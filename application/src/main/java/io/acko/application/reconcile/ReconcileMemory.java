@@ -14,7 +14,7 @@ import java.util.Optional;
  * lists all objects, and that list is newer than any earlier write.
  *
  * @param resource the resource whose status backs off, to notice when the user edits it
- * @param usedTokens force-reconcile annotations that have had their trial but could not be removed
+ * @param usedTokens force-reconcile annotations that have had their retry but could not be removed
  * @param cache the validation result and the manifests of the last plan
  * @param retries the writes that are backing off
  */

@@ -300,7 +300,7 @@ public final class ReconcileRun {
     return new ReconcileRunResult(result.requeue().or(removal), summary, memory());
   }
 
-  /** Remembers a token that cannot be removed, or it would force a trial in every reconcile. */
+  /** Remembers a token that cannot be removed, or it would force a retry in every reconcile. */
   private void removeToken(ClusterResource resource, ForceRetryAnnotation token) {
     MetadataPatch removal = new MetadataPatch.RemoveAnnotation(token.annotation(), token.value());
     StepOutcome outcome = runStep(resource, WriteStep.PatchMetadata.of(resource, removal));
@@ -375,6 +375,8 @@ public final class ReconcileRun {
     }
     backingOff = Optional.of(withoutUsedTokens(resource));
     backOff(outcome, RetrySchedule.STATUS);
+    // No trial runs during this delay, so it must not exceed theirs.
+    retries = retries.withStatus(retries.status().withDelayOfAtMost(planner.maxBackoff(resource)));
     return awaitStatus(
         failed ? "the status could not be written" : "the status write had a conflict");
   }

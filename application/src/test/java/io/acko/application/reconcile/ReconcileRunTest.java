@@ -461,7 +461,7 @@ class ReconcileRunTest {
     at = at.plus(Duration.ofMinutes(31));
     run(open, _ -> superseded());
     ClusterStatus afterTrial = published();
-    assertThat(afterTrial.breaker().openCount()).isEqualTo(2);
+    assertThat(afterTrial.breaker().opening().orElseThrow().failedTrials()).isEqualTo(1);
 
     at = at.plusSeconds(1);
     ReconcileRunResult end = run(inVersion(open, 101), _ -> done());

@@ -50,12 +50,14 @@ public enum Setting {
   FAILURE_THRESHOLD("10", "NUMBER", "consecutive transient failures that open the circuit breaker"),
   INITIAL_BACKOFF(
       "1s", "DURATION", "retry delay after the first failure; doubles with each failure"),
-  MAX_BACKOFF("5m", "DURATION", "maximum retry delay while the circuit breaker is closed"),
-  OPEN_DURATION(
-      "30m",
+  MAX_BACKOFF(
+      "5m",
       "DURATION",
-      "how long the circuit breaker stays open before the first trial reconcile"),
-  MAX_OPEN_DURATION("4h", "DURATION", "maximum time between trial reconciles"),
+      "maximum retry delay, and the interval between trial reconciles after transient failures"),
+  OPEN_DURATION(
+      "30m", "DURATION", "time between a permanent failure and the first trial reconcile"),
+  MAX_OPEN_DURATION(
+      "4h", "DURATION", "maximum time between trial reconciles after a permanent failure"),
   STABILITY_WINDOW(
       "5s",
       "DURATION",

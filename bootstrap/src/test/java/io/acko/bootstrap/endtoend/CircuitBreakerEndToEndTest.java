@@ -133,21 +133,22 @@ class CircuitBreakerEndToEndTest {
         AuditLog.Mark restarted = controlPlane.auditLog().mark();
         rig.startOperator();
         rig.awaitLeader();
-        rig.reconcileAfter(Duration.ofMinutes(5));
+        rig.reconcileAfter(Duration.ofMinutes(2));
         assertThat(rig.writes(restarted)).isEmpty();
         assertThat(rig.cluster(NAME).<Object>get("status", "circuitBreaker")).isEqualTo(open);
 
-        rig.clock.forward(Duration.ofMinutes(31));
+        rig.clock.forward(Duration.ofMinutes(3));
         rig.awaitStatus(
             NAME,
             "one trial failed",
             r -> r.status(NAME, "circuitBreaker", "failedTrials").equals("1"));
         rig.reconcileAfter(Duration.ofMinutes(2));
         assertThat(attempts(rig, restarted)).hasSize(1);
+        assertThat(rig.events("CircuitBreakerActive")).hasSize(1);
       } finally {
         rig.client.resource(broken).delete();
       }
-      rig.clock.forward(Duration.ofMinutes(61));
+      rig.clock.forward(Duration.ofMinutes(3));
       rig.awaitPhase(NAME, "Completed");
       assertThat(rig.status(NAME, "failedReconcileCount")).isIn("", "0");
     }

@@ -125,13 +125,10 @@ class CommandsEndToEndTest {
     assertOutput(runAsAdmin(rig, controlPlane, "status", NAME), 0, "breaker   OPEN");
     int before = Integer.parseInt(rig.status(NAME, "circuitBreaker", "openCount"));
 
-    assertOutput(runAsAdmin(rig, controlPlane, "force-reconcile", NAME), 0, "reconcile requested");
+    assertOutput(runAsAdmin(rig, controlPlane, "force-reconcile", NAME), 1, "failed again");
 
-    await()
-        .atMost(OperatorFixture.TIMEOUT)
-        .until(
-            () ->
-                rig.status(NAME, "circuitBreaker", "openCount").equals(String.valueOf(before + 1)));
+    assertThat(rig.status(NAME, "circuitBreaker", "openCount"))
+        .isEqualTo(String.valueOf(before + 1));
   }
 
   @Test

@@ -36,9 +36,21 @@ public record Backoff(Duration initial, Duration cap) {
   /** Returns the delay within ±{@link #JITTER} of {@link #nominal}, and never above the cap. */
   public Duration jittered(int failures, String seed) {
     long nominal = nominal(failures).toMillis();
+    return min(scaled(nominal, 1 + jitter(failures, seed)), cap);
+  }
+
+  /** Returns the cap, shortened by up to {@link #JITTER}. */
+  Duration jitteredCap(int failures, String seed) {
+    return scaled(cap.toMillis(), 1 - Math.abs(jitter(failures, seed)));
+  }
+
+  private static double jitter(int failures, String seed) {
     long draw = Long.parseLong(JsonDigest.of(seed + failures).substring(0, 8), 16);
-    double jitter = (2.0 * draw / 0xFFFFFFFFL - 1.0) * JITTER;
-    return min(Duration.ofMillis(Math.max(1, Math.round(nominal * (1 + jitter)))), cap);
+    return (2.0 * draw / 0xFFFFFFFFL - 1.0) * JITTER;
+  }
+
+  private static Duration scaled(long millis, double factor) {
+    return Duration.ofMillis(Math.max(1, Math.round(millis * factor)));
   }
 
   private static Duration min(Duration one, Duration other) {

@@ -3,10 +3,8 @@ package io.acko.domain.breaker;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,9 +25,6 @@ public record BreakerClosedState(
     String message)
     implements CircuitBreakerState {
 
-  /** A backoff of up to this length is plausible even if the settings have been shortened. */
-  private static final Duration PLAUSIBLE_BACKOFF = Duration.ofHours(1);
-
   /** The state without failures. */
   public static final BreakerClosedState CLEAN =
       new BreakerClosedState(0, Optional.empty(), Collections.emptySortedSet(), "");
@@ -47,8 +42,8 @@ public record BreakerClosedState(
   @Override
   public CircuitBreakerDecision permit(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
-    // A later time can only have been written with a wrong clock.
-    Instant latest = at.plus(Collections.max(List.of(config.backoff().cap(), PLAUSIBLE_BACKOFF)));
+    // A later time comes from a wrong clock or from a setting that has since been shortened.
+    Instant latest = at.plus(config.backoff().cap());
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
       return new CircuitBreakerDecision.Proceed(
           CircuitBreakerTransition.to(breaker.withState(withoutBackoff())));
@@ -79,16 +74,10 @@ public record BreakerClosedState(
     int count = CircuitBreaker.next(failures);
     if (failure.kind() == FailureKind.PERMANENT) {
       return BreakerOpenState.opened(
-          breaker,
-          BreakerOpenCause.PERMANENT_ERROR,
-          failure,
-          at,
-          config,
-          Math.max(count, config.threshold()));
+          breaker, failure, at, config, Math.max(count, config.threshold()));
     }
     if (count >= config.threshold()) {
-      return BreakerOpenState.opened(
-          breaker, BreakerOpenCause.CONSECUTIVE_FAILURES, failure, at, config, count);
+      return BreakerOpenState.opened(breaker, failure, at, config, count);
     }
     return backOff(breaker, failure, at, config, count);
   }

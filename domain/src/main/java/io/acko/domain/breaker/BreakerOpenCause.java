@@ -8,7 +8,7 @@ public enum BreakerOpenCause implements ApiEnum {
   PERMANENT_ERROR,
   CONSECUTIVE_FAILURES;
 
-  /** Returns the cause after a trial that ended with this failure. */
+  /** Returns the cause of a breaker whose last failure is this one. */
   static BreakerOpenCause of(Failure failure) {
     return switch (failure.kind()) {
       case PERMANENT -> PERMANENT_ERROR;

@@ -2,19 +2,18 @@ package io.acko.domain.breaker;
 
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
  * The state in which retries are suspended until the next trial, an input change or a forced retry.
  *
- * @param cause why the breaker opened
+ * @param cause the kind of the last failure, which decides the delay of the trial
  * @param reason the reason of the last failure
  * @param message the message of the last failure
  * @param since when the breaker opened; failed trials do not change it
  * @param nextTrial when the next trial reconcile may run
  * @param failures the number of consecutive failures
- * @param failedTrials the number of failed trials since opening; each doubles the delay
+ * @param failedTrials the number of failed trials since opening
  */
 public record BreakerOpenState(
     BreakerOpenCause cause,
@@ -26,46 +25,41 @@ public record BreakerOpenState(
     int failedTrials)
     implements CircuitBreakerState {
 
+  /** Opens the breaker, which is reported as an event. */
   static CircuitBreakerTransition opened(
       CircuitBreaker breaker,
-      BreakerOpenCause cause,
       Failure failure,
       Instant at,
       CircuitBreakerConfig config,
       int failures) {
-    return enter(
-        breaker,
-        new BreakerOpenState(cause, failure.reason(), failure.message(), at, at, failures, 0),
-        at,
-        config);
-  }
-
-  /** Reopens the breaker after a failed trial, with a longer delay. */
-  CircuitBreakerTransition trialFailed(
-      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
-    return enter(
-        breaker,
-        new BreakerOpenState(
-            BreakerOpenCause.of(failure),
-            failure.reason(),
-            failure.message(),
-            since,
-            at,
-            CircuitBreaker.next(failures),
-            CircuitBreaker.next(failedTrials)),
-        at,
-        config);
-  }
-
-  private static CircuitBreakerTransition enter(
-      CircuitBreaker breaker, BreakerOpenState open, Instant at, CircuitBreakerConfig config) {
-    Duration wait = config.trialDelay(open.failedTrials);
-    BreakerOpenState waiting = open.withTrial(at.plus(wait));
+    BreakerOpenCause cause = BreakerOpenCause.of(failure);
+    Instant since = breaker.opening().map(BreakerOpenState::since).orElse(at);
+    Instant trial = at.plus(config.trialDelay(cause, 0, breaker.input().text()));
+    BreakerOpenState open =
+        new BreakerOpenState(cause, failure.reason(), failure.message(), since, trial, failures, 0);
     int openings = CircuitBreaker.next(breaker.openCount());
     return CircuitBreakerTransition.to(
-        new CircuitBreaker(waiting, breaker.input(), openings),
-        new CircuitBreakerEvent.Opened(
-            waiting.cause, waiting.reason, waiting.message, waiting.nextTrial, openings));
+        new CircuitBreaker(open, breaker.input(), openings),
+        new CircuitBreakerEvent.Opened(cause, open.reason, open.message, trial, openings));
+  }
+
+  /**
+   * Schedules the next trial by the kind of this failure, without an event. Only a permanent
+   * failure with a new reason counts as a new opening, because it needs another action of the user.
+   */
+  CircuitBreakerTransition trialFailed(
+      CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
+    BreakerOpenCause found = BreakerOpenCause.of(failure);
+    int count = CircuitBreaker.next(failures);
+    if (found == BreakerOpenCause.PERMANENT_ERROR && failure.reason() != reason) {
+      return opened(breaker, failure, at, config, count);
+    }
+    int trials = CircuitBreaker.next(failedTrials);
+    Instant trial = at.plus(config.trialDelay(found, trials, breaker.input().text()));
+    return CircuitBreakerTransition.to(
+        breaker.withState(
+            new BreakerOpenState(
+                found, failure.reason(), failure.message(), since, trial, count, trials)));
   }
 
   BreakerOpenState withTrial(Instant trial) {
@@ -77,18 +71,21 @@ public record BreakerOpenState(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     // A trial time beyond the maximum delay comes from a wrong clock or from a setting that has
     // since been shortened. Waiting for it could take indefinitely.
-    boolean due = !at.isBefore(nextTrial) || at.plus(config.maxOpenDuration()).isBefore(nextTrial);
+    Instant latest = at.plus(config.maxTrialDelay(cause));
+    boolean due = !at.isBefore(nextTrial) || latest.isBefore(nextTrial);
     return due
         ? trial(breaker)
         : new CircuitBreakerDecision.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
   }
 
-  /** Starts a trial, whether or not it is due. */
+  /** Starts a trial, whether or not it is due. Only the first one is reported as an event. */
   public CircuitBreakerDecision trial(CircuitBreaker breaker) {
+    CircuitBreaker halfOpen = breaker.withState(new BreakerHalfOpenState(this));
     return new CircuitBreakerDecision.Trial(
-        CircuitBreakerTransition.to(
-            breaker.withState(new BreakerHalfOpenState(this)),
-            new CircuitBreakerEvent.HalfOpened(cause, breaker.openCount())));
+        failedTrials == 0
+            ? CircuitBreakerTransition.to(
+                halfOpen, new CircuitBreakerEvent.HalfOpened(cause, breaker.openCount()))
+            : CircuitBreakerTransition.to(halfOpen));
   }
 
   /** A reconcile that ran while the breaker was open counts as a trial. */

@@ -6,14 +6,19 @@ import java.time.Duration;
  * The settings of a circuit breaker.
  *
  * @param threshold the number of consecutive transient failures that opens it; at least 1
- * @param backoff the delay between retries while it is closed
- * @param openDuration the delay before the first trial
- * @param maxOpenDuration the longest delay between trials; each failed trial doubles the delay
+ * @param backoff the delay between retries while it is closed. Its cap is also the interval of the
+ *     trials after transient failures
+ * @param openDuration the delay before the first trial after a permanent failure
+ * @param maxOpenDuration the longest delay between those trials; each failed trial doubles the
+ *     delay
  */
 public record CircuitBreakerConfig(
     int threshold, Backoff backoff, Duration openDuration, Duration maxOpenDuration) {
 
-  /** Opens after 10 failures, backs off from 1 s to 5 min, and runs trials 30 min to 4 h apart. */
+  /**
+   * Backs off from 1 s to 5 min and opens after 10 failures. Trials are 5 min apart, or 30 min to 4
+   * h after a permanent failure.
+   */
   public static final CircuitBreakerConfig DEFAULT =
       new CircuitBreakerConfig(
           10,
@@ -29,9 +34,26 @@ public record CircuitBreakerConfig(
     maxOpenDuration = maxOpenDuration.compareTo(openDuration) < 0 ? openDuration : maxOpenDuration;
   }
 
-  /** Returns the delay before the next trial, given the number of failed trials since opening. */
-  public Duration trialDelay(int failedTrials) {
-    return new Backoff(openDuration, maxOpenDuration).nominal(CircuitBreaker.next(failedTrials));
+  /**
+   * Returns the delay before the next trial. The cause of transient failures can end at any time,
+   * so their delay does not grow.
+   *
+   * @param seed the seed of the jitter
+   */
+  Duration trialDelay(BreakerOpenCause cause, int failedTrials, String seed) {
+    return switch (cause) {
+      case CONSECUTIVE_FAILURES -> backoff.jitteredCap(failedTrials, seed);
+      case PERMANENT_ERROR ->
+          new Backoff(openDuration, maxOpenDuration).nominal(CircuitBreaker.next(failedTrials));
+    };
+  }
+
+  /** Returns the upper limit of {@link #trialDelay}. */
+  Duration maxTrialDelay(BreakerOpenCause cause) {
+    return switch (cause) {
+      case CONSECUTIVE_FAILURES -> backoff.cap();
+      case PERMANENT_ERROR -> maxOpenDuration;
+    };
   }
 
   /** Returns these settings for a breaker that backs off without opening. */

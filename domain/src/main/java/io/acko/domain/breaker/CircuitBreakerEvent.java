@@ -20,7 +20,7 @@ public sealed interface CircuitBreakerEvent {
       int openCount)
       implements CircuitBreakerEvent {}
 
-  /** A trial reconcile has started. */
+  /** The first trial reconcile since the opening has started. */
   record HalfOpened(BreakerOpenCause cause, int openCount) implements CircuitBreakerEvent {}
 
   /** The breaker closed, so automatic retries resume. */

@@ -138,6 +138,11 @@ public record BootstrapState(Stage stage, String reason, String message) {
                   SKIP,
                   cluster.uid().text()));
     }
+    // Otherwise each trial would end the problem, and its failure would report it again.
+    if (status.filter(one -> one.attempts().breaker().opening().isPresent()).isPresent()) {
+      return new BootstrapState(
+          Stage.FAILED, "BootstrapFailed", name + " has failed and is trying again" + detail);
+    }
     return new BootstrapState(
         Stage.RESTORING,
         "Restoring",

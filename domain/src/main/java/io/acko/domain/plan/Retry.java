@@ -59,6 +59,12 @@ public record Retry(int attempts, Instant since, Instant until, Instant throttle
     return Collections.max(List.of(until, since.plus(MIN_TIMER)));
   }
 
+  /** Limits the delay. A {@code Retry-After} is not shortened. */
+  public Retry withDelayOfAtMost(Duration limit) {
+    Instant latest = throttledUntil.plus(limit);
+    return new Retry(attempts, since, Collections.min(List.of(until, latest)), throttledUntil);
+  }
+
   /** Allows the next attempt at once. If that fails too, the delay continues to grow. */
   public Retry withoutDelay() {
     return new Retry(attempts, since, since, since);

@@ -14,7 +14,10 @@ public enum RetrySchedule {
   THROTTLED(1, Duration.ofSeconds(1), Duration.ofSeconds(16)),
   /** A write failed that must not wait for the breaker: for protection, a deletion or a backup. */
   URGENT(0, Duration.ofSeconds(1), Duration.ofMinutes(1)),
-  /** The status, which holds the breaker, could not be written. */
+  /**
+   * The status, which holds the breaker, could not be written. A shorter maximum backoff of the
+   * breaker also limits this delay.
+   */
   STATUS(0, Duration.ofSeconds(1), Duration.ofMinutes(5)),
   /** A monitoring object could not be written, or the operator threw an exception. */
   SLOW(0, Duration.ofSeconds(30), Duration.ofMinutes(5));

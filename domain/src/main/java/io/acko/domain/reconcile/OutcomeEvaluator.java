@@ -46,6 +46,9 @@ import java.util.stream.Stream;
 
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
+  /** The longest time that a trial waits for the start of a recorded disruption. */
+  private static final Duration DISRUPTION_START = Duration.ofMinutes(1);
+
   private final StatusCalculator statusCalculator;
   private final CircuitBreakerConfig defaultConfig;
   private final ReconcileDelays delays;
@@ -269,18 +272,32 @@ final class OutcomeEvaluator {
           yield CircuitBreakerTransition.to(breaker);
         }
         // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
-        // open for as long as the wait lasts. A preflight is short, and decides the trial.
+        // open for as long as the wait lasts.
         boolean succeeded =
-            (waits.isEmpty()
+            breaker.state() instanceof BreakerHalfOpenState
+                ? !precedesAttempt(decision, waits, now)
+                : waits.isEmpty()
                     && decision.plan().succeeded(outcomes)
-                    && decision.plan().postponed().stream().allMatch(WriteRetry::isMonitoring))
-                || (breaker.state() instanceof BreakerHalfOpenState
-                    && waits.stream().noneMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING));
+                    && decision.plan().postponed().stream().allMatch(WriteRetry::isMonitoring);
         yield succeeded && !StepOutcomes.hasConflict(counted)
             ? breaker.succeeded()
             : CircuitBreakerTransition.to(breaker);
       }
     };
+  }
+
+  /**
+   * Returns whether the reconcile only prepares what may have failed: it runs a preflight, or
+   * confirms a disruption. If that ended a trial, a lasting failure would close and reopen the
+   * breaker.
+   */
+  private static boolean precedesAttempt(
+      ReconcileDecision decision, List<WaitReason> waits, Instant now) {
+    if (waits.stream().anyMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING)) {
+      return true;
+    }
+    return decision.stateAlways().journal().recorded().stream()
+        .anyMatch(disruption -> now.isBefore(disruption.startTime().plus(DISRUPTION_START)));
   }
 
   /**

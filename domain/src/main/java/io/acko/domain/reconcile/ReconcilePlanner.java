@@ -29,6 +29,7 @@ import io.acko.domain.state.dynamicconfig.GetConfigQuery;
 import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.PersistedOperatorState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,13 @@ public final class ReconcilePlanner {
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */
   public Optional<GetConfigQuery> runtimeConfigQuery(ObservedCluster observed, Instant now) {
     return GetConfigQuery.of(HibernatedSpec.inEffect(observed, now));
+  }
+
+  /**
+   * Returns the longest time that the cluster may take to notice the end of a transient failure.
+   */
+  public Duration maxBackoff(ClusterResource resource) {
+    return breakerConfig(resource, defaultConfig).backoff().cap();
   }
 
   /** Selects the cluster's mode, evaluates the policies that run in it and returns the plan. */

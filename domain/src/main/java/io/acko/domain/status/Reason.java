@@ -87,8 +87,8 @@ public enum Reason implements ApiEnum {
   CONSECUTIVE_FAILURES(
       "ConsecutiveFailures",
       Category.BREAKER_OPEN,
-      "too many consecutive reconciles failed, so retries are suspended for a while",
-      "fix the error in the message, then set the annotation acko.io/force-reconcile=true to retry now"),
+      "too many consecutive reconciles failed, so the operator tries only once per maximum backoff (5 minutes by default)",
+      "fix the error in the message; the next trial closes the breaker, or run acko force-reconcile to retry now"),
   BOOTSTRAP_FAILED(
       "BootstrapFailed",
       Category.BOOTSTRAP,

@@ -72,6 +72,11 @@ class BreakerPropertiesTest {
       assertThat(open.nextTrial())
           .isAfter(now)
           .isBeforeOrEqualTo(now.plus(config.maxOpenDuration()));
+      if (failure.kind() == FailureKind.TRANSIENT) {
+        Duration cap = config.backoff().cap();
+        assertThat(Duration.between(now, open.nextTrial()))
+            .isBetween(cap.multipliedBy(9).dividedBy(10), cap);
+      }
       assertThat(open.since()).isBeforeOrEqualTo(now);
       assertThat(open.failures()).isGreaterThanOrEqualTo(trying.state().failures());
     }
@@ -186,15 +191,10 @@ class BreakerPropertiesTest {
   }
 
   @Test
-  void doublesTheTrialDelayUpToFourHours() {
-    Failure failure = new Failure.NoResponse(FailureReason.TIMEOUT, "slow");
+  void doublesTheTrialDelayOfAPermanentFailureUpToFourHours() {
+    Failure failure = new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "x");
     CircuitBreaker current =
-        CircuitBreaker.NEW
-            .failed(
-                new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "x"),
-                T0,
-                CircuitBreakerConfig.DEFAULT)
-            .next();
+        CircuitBreaker.NEW.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
     Instant at = T0;
     long[] minutes = {30, 60, 120, 240, 240};
     for (long wait : minutes) {

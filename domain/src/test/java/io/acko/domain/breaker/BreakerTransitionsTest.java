@@ -64,7 +64,7 @@ class BreakerTransitionsTest {
             "closed, tenth transient",
             closed(9),
             failure(TRANSIENT),
-            "Open ConsecutiveFailures +30m",
+            "Open ConsecutiveFailures +4m",
             List.of(Opened.class)),
         row(
             "closed, permanent",
@@ -110,14 +110,56 @@ class BreakerTransitionsTest {
             "half open, transient",
             halfOpen(),
             failure(TRANSIENT),
-            "Open ConsecutiveFailures +60m",
-            List.of(Opened.class)),
+            "Open ConsecutiveFailures +4m",
+            List.of()),
         row(
             "half open, permanent",
             halfOpen(),
             failure(PERMANENT),
             "Open PermanentError +60m",
+            List.of()),
+        row(
+            "open after transient failures, before the trial",
+            openTransiently(0),
+            request(SAME, false, 4),
+            "Denied +4m",
+            List.of()),
+        row(
+            "open after transient failures, first trial",
+            openTransiently(0),
+            request(SAME, false, 5),
+            "HalfOpen",
+            List.of(HalfOpened.class)),
+        row(
+            "open after transient failures, later trial",
+            openTransiently(1),
+            request(SAME, false, 5),
+            "HalfOpen",
+            List.of()),
+        row(
+            "open after transient failures, clock set back",
+            openTransiently(1),
+            request(SAME, false, -10),
+            "HalfOpen",
+            List.of()),
+        row(
+            "open after transient failures, transient",
+            openTransiently(7),
+            failure(TRANSIENT),
+            "Open ConsecutiveFailures +4m",
+            List.of()),
+        row(
+            "open after transient failures, permanent",
+            openTransiently(7),
+            failure(PERMANENT),
+            "Open PermanentError +30m",
             List.of(Opened.class)),
+        row(
+            "closed in backoff, clock set back",
+            closed(3),
+            request(SAME, false, -10),
+            "Closed 3",
+            List.of()),
         row(
             "half open, second request",
             halfOpen(),
@@ -180,6 +222,14 @@ class BreakerTransitionsTest {
 
   private static CircuitBreaker open() {
     return closed(0).failed(PERMANENT, T0, CONFIG).next();
+  }
+
+  private static CircuitBreaker openTransiently(int failedTrials) {
+    CircuitBreaker breaker = closed(9);
+    for (int i = 0; i <= failedTrials; i++) {
+      breaker = breaker.failed(TRANSIENT, T0, CONFIG).next();
+    }
+    return breaker;
   }
 
   private static CircuitBreaker halfOpen() {

@@ -187,21 +187,22 @@ final class ChangeProblems {
             .filter(candidate -> PodFailures.rejection(input.observed(), candidate).equals(opener))
             .map(ObservedPod::name)
             .findFirst()
-            .or(
-                () ->
-                    input
-                        .before()
-                        .problem(Category.BREAKER_OPEN)
-                        .filter(
-                            _ ->
-                                input.before().breaker().openCount() == input.breaker().openCount())
-                        .map(Problem::subject))
-            .orElse("");
+            .orElseGet(() -> formerSubject(input));
     Reason reason =
         switch (open.cause()) {
           case PERMANENT_ERROR -> Reason.PERMANENT_ERROR;
           case CONSECUTIVE_FAILURES -> Reason.CONSECUTIVE_FAILURES;
         };
     return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
+  }
+
+  /** A new failure drops the subject, or its recovery would start a trial in every reconcile. */
+  private static String formerSubject(StatusInput input) {
+    CircuitBreaker before = input.before().breaker();
+    if (before.openCount() != input.breaker().openCount()
+        || before.state().failures() != input.breaker().state().failures()) {
+      return "";
+    }
+    return input.before().problem(Category.BREAKER_OPEN).map(Problem::subject).orElse("");
   }
 }

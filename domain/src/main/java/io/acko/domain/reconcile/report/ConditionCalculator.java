@@ -129,7 +129,11 @@ final class ConditionCalculator {
             .filter(Refill::isInProgress)
             .map(current -> "; " + current.message())
             .orElse("");
-    put(ConditionType.RECONCILING, Status.of(busy), phase.phase().text(), phase.reason() + refill);
+    // Clients need this reason to know that a change can still be rejected.
+    boolean testing =
+        phase.quoted().stream().anyMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING);
+    String reason = testing ? Reason.PREFLIGHT_RUNNING.text() : phase.phase().text();
+    put(ConditionType.RECONCILING, Status.of(busy), reason, phase.reason() + refill);
     Optional<Problem> drift = next.problem(Reason.CONFIG_DRIFT);
     if (drift.isPresent()) {
       put(

@@ -53,7 +53,9 @@ public final class EventFactory {
       case CircuitBreakerEvent.HalfOpened(BreakerOpenCause cause, int openings) ->
           ClusterEvent.normal(
               "CircuitBreakerHalfOpen",
-              "Running one trial reconcile after " + cause.text(),
+              "Running one trial reconcile after "
+                  + cause.text()
+                  + "; further trials emit no event",
               "trial/" + openings);
       case CircuitBreakerEvent.Reset(var cause, int openings) ->
           ClusterEvent.normal(

@@ -68,10 +68,11 @@ public final class RemediationHints {
   }
 
   /**
-   * Only a preflight pod fails a reconcile for these reasons. It is deleted when the breaker opens,
-   * so the remedy must not refer to it.
+   * Returns what the user can do about a failed reconcile of a cluster. Only a preflight pod fails
+   * one for the reasons of a pod. It is deleted when the breaker opens, so the remedy must not
+   * refer to it.
    */
-  private static String forCluster(FailureReason reason) {
+  public static String forCluster(FailureReason reason) {
     return switch (reason) {
       case IMAGE_PULL_FAILED -> "Check the image name and imagePullSecrets.";
       case MOUNT_FAILED, CONTAINER_CRASHED, POD_NOT_STARTED ->

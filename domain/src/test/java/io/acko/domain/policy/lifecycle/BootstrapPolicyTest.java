@@ -6,8 +6,10 @@ import io.acko.domain.BackupFixtures;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.checks.BackupChecks;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedObject;
@@ -27,8 +29,10 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.JobAttempts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -103,6 +107,31 @@ class BootstrapPolicyTest {
     assertThat(cluster.status().trueCondition(ConditionType.STALLED).orElseThrow().message())
         .contains("test is not empty. To keep", "acko.io/skip-bootstrap=uid-demo");
     assertThat(cluster.status().failedReconcileCount()).isZero();
+  }
+
+  @Test
+  void trialOfTheRestoreDoesNotEndTheFailure() {
+    CircuitBreakerConfig config = CircuitBreakerConfig.DEFAULT;
+    CircuitBreaker breaker = CircuitBreaker.NEW;
+    for (int i = 0; i < config.threshold(); i++) {
+      breaker = breaker.failed(new Failure.Unexpected("down"), Clusters.NOON, config).next();
+    }
+    CircuitBreaker trial = breaker.opening().orElseThrow().trial(breaker).breaker();
+
+    observe(
+        new BackupStatus(
+            RUNNING.phase(),
+            RUNNING.observedGeneration(),
+            RUNNING.conditions(),
+            new JobAttempts(11, Optional.of("job"), trial),
+            RUNNING.clusterUid(),
+            RUNNING.startTime(),
+            RUNNING.completionTime(),
+            RUNNING.backup(),
+            false));
+
+    assertUnfinished("BootstrapFailed");
+    assertThat(cluster.status().phaseReason()).contains("is trying again: Writing records");
   }
 
   @Test

@@ -49,8 +49,7 @@ class PreflightResultPolicyTest {
     test.reconcile();
     assertThat(test.cluster.status().breaker().state()).isInstanceOf(BreakerHalfOpenState.class);
 
-    assertThat(warnings(test.withPod(REJECTED).reconcile()))
-        .allMatch(event -> event.dedupKey().equals(first.getFirst().dedupKey()));
+    assertThat(warnings(test.withPod(REJECTED).reconcile())).isEmpty();
     assertThat(test.cluster.status().breaker().state()).isInstanceOf(BreakerOpenState.class);
   }
 

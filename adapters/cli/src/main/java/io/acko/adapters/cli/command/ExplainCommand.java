@@ -18,7 +18,7 @@ public final class ExplainCommand extends CliCommand {
   @Parameters(
       paramLabel = "TERM",
       description =
-          "A field path or its last segments, an annotation, a rule ID, a condition type or a reason.")
+          "A field path or its last segments, an annotation, a rule ID, a condition type, a reason, or a pod state such as CrashLoopBackOff.")
   private String field = "";
 
   public ExplainCommand(CliEnvironment env) {

@@ -26,7 +26,8 @@ final class WaitOptions {
     return timeout.map(WaitOptions::duration);
   }
 
-  private static Duration duration(String text) {
+  /** Parses the value of {@code --timeout}. Throws {@link UsageException} if it is malformed. */
+  static Duration duration(String text) {
     return CircuitBreakerOverrides.duration(text)
         .orElseThrow(
             () ->

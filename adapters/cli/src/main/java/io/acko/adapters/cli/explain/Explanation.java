@@ -15,7 +15,8 @@ import java.util.SortedSet;
 
 /**
  * Looks a name up for {@code acko explain}: first among CRD fields, then Aerospike parameters,
- * validation rules, status conditions and reasons, fields of the backup kinds, and annotations.
+ * validation rules, status conditions and reasons, fields of the backup kinds, annotations, and
+ * other topics.
  */
 public final class Explanation {
   private static final String CONFIG = "aerospikeConfig.";
@@ -41,7 +42,8 @@ public final class Explanation {
         || new StatusGlossary().print(name, writer)
         || printFields(writer, "spec." + name)
         || printBackupFields(writer)
-        || AnnotationPrinter.print(name, writer);
+        || AnnotationPrinter.print(name, writer)
+        || TopicPrinter.print(name, writer);
   }
 
   /** Prints a field of a backup, restore or schedule. A leading kind selects one of them. */

@@ -14,9 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 
 /** Prints the description of an Aerospike parameter, grouping server versions that agree. */
 final class ParameterPrinter {
+  private static final Properties MEANINGS = StatusGlossary.load("parameters.properties");
+
   private final ParameterIndex names;
   private final String context;
   private final String name;
@@ -34,6 +37,11 @@ final class ParameterPrinter {
   void print(TextWriter writer) {
     writer.line(String.join(".", names.specPath(context, name)));
     writer.line("  an Aerospike parameter in " + (context.isEmpty() ? "the top level" : context));
+    String meaning = meaning();
+    if (!meaning.isEmpty()) {
+      writer.blank();
+      writer.entry("meaning", meaning);
+    }
     byFacts()
         .forEach(
             (facts, versions) -> {
@@ -43,6 +51,14 @@ final class ParameterPrinter {
                   parameter -> print(writer, parameter),
                   () -> writer.entry("", "not supported; the server does not start with it"));
             });
+  }
+
+  /**
+   * Returns an empty string for a rarely used parameter. The storage engines share their entries.
+   */
+  private String meaning() {
+    String section = context.replaceFirst("storage-engine-.*", "storage-engine");
+    return MEANINGS.getProperty(section + "/" + name, "");
   }
 
   private Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts() {

@@ -176,6 +176,26 @@ class ExplanationTest {
     assertThat(explanation("preflight.acko.io/aerospike.conf")).contains("preflight pod");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "breaker, acko force-reconcile",
+    "Circuit Breaker, acko force-reconcile",
+    "CrashLoopBackOff, kubectl logs",
+    "ErrImagePull, ImagePullFailed",
+    "nsup-period, remove expired records",
+    "replication-factor, how many copies"
+  })
+  void explainsWhatATermMeans(String term, String expected) {
+    assertThat(explanation(term).replaceAll("\\s+", " ")).containsSubsequence("meaning", expected);
+  }
+
+  @Test
+  void everyMeaningBelongsToAParameter() {
+    assertThat(StatusGlossary.load("parameters.properties").stringPropertyNames())
+        .isNotEmpty()
+        .allSatisfy(path -> assertThat(explanation(path)).contains("meaning"));
+  }
+
   @Test
   void distinguishesServerVersions() {
     assertThat(explanation("apply-ttl-reductions"))

@@ -52,7 +52,9 @@ enum Metric {
       "acko_scaledown_deferrals_total",
       "Number of reconciles in which a scale-down had to wait"),
   BREAKER_ACTIVE(
-      Kind.GAUGE, "acko_circuit_breaker_active", "1 if the circuit breaker is open, otherwise 0"),
+      Kind.GAUGE,
+      "acko_circuit_breaker_active",
+      "1 if the circuit breaker is open or half-open, otherwise 0"),
 
   BREAKER_STATE(
       Kind.GAUGE,

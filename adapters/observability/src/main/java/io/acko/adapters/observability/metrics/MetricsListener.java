@@ -4,7 +4,7 @@ import io.acko.adapters.observability.summary.BreakerTransitions;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
@@ -72,9 +72,9 @@ public final class MetricsListener implements ReconcileListener {
 
   private void show(ReconcileReport report, ReconcileDecision decision) {
     ClusterKey key = report.key();
-    var state = BreakerTransitions.breakerAfter(report).state();
-    series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(state));
-    series.set(Metric.BREAKER_ACTIVE, key, state instanceof BreakerOpenState ? 1 : 0);
+    CircuitBreaker breaker = BreakerTransitions.breakerAfter(report);
+    series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(breaker.state()));
+    series.set(Metric.BREAKER_ACTIVE, key, breaker.opening().isPresent() ? 1 : 0);
     series.set(Metric.LAST_RECONCILE_ATTEMPT, key, (double) decision.at().getEpochSecond());
     series.set(Metric.DESIRED_PODS, key, decision.observed().spec().size());
     if (decision.mode() instanceof ReconcileMode.Deleting) {

@@ -92,7 +92,10 @@ class OperatorAlertsTest {
                           during(in(Duration.ofDays(29)), in(Duration.ofDays(200))))),
               Map.entry(
                   "AerospikeCircuitBreakerOpen",
-                  r -> r.with("acko_circuit_breaker_state" + DEMO, during(2, 0))),
+                  r ->
+                      r.with(
+                          "acko_circuit_breaker_state" + DEMO,
+                          at -> inside(at) ? openWithTrials(at) : 0)),
               Map.entry(
                   "AerospikeReconcileOverdue",
                   r ->
@@ -312,6 +315,11 @@ class OperatorAlertsTest {
 
   private static ToDoubleFunction<Duration> during(double inside, double outside) {
     return at -> inside(at) ? inside : outside;
+  }
+
+  /** The state of an open breaker whose trials, such as preflights, last two of five minutes. */
+  private static double openWithTrials(Duration at) {
+    return at.toMinutes() % 5 < 2 ? 1 : 2;
   }
 
   /** A different value for a single scrape. */

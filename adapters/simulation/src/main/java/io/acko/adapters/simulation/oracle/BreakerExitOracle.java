@@ -85,7 +85,8 @@ public final class BreakerExitOracle implements Oracle {
         .filter(
             after ->
                 after.state() instanceof BreakerOpenState
-                    && after.openCount() <= before.openCount())
+                    && after.openCount() <= before.openCount()
+                    && after.state().failures() <= before.state().failures())
         .ifPresent(
             _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
   }

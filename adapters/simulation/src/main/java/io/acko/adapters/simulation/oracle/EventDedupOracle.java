@@ -8,9 +8,12 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ResourceVersion;
@@ -25,11 +28,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that each breaker opening emits one event, that no event repeats for an unchanged state,
- * and that events per reason and hour are bounded.
+ * Checks that each breaker opening emits one event, that a trial which fails transiently emits
+ * none, that no event repeats for an unchanged state, and that events per reason and hour are
+ * bounded.
  */
 public final class EventDedupOracle implements Oracle {
-  private static final List<String> OPENINGS = List.of("PermanentError", "CircuitBreakerActive");
+  private static final String TRANSIENT_OPENING = "CircuitBreakerActive";
+  private static final List<String> OPENINGS = List.of("PermanentError", TRANSIENT_OPENING);
   private static final Duration HOUR = Duration.ofHours(1);
   private static final int MAX_PER_REASON = 40;
 
@@ -114,6 +119,17 @@ public final class EventDedupOracle implements Oracle {
       return !(outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Unchanged);
     }
     return response instanceof IoResponse.VersionsRead(Failed _);
+  }
+
+  @Override
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
+    boolean isTrial =
+        end.report().decision().flatMap(decision -> decision.breaker().opening()).isPresent();
+    List<ClusterEvent> events =
+        end.report().result().map(ReconcileResult::events).orElse(List.of());
+    if (isTrial && events.stream().anyMatch(event -> event.reason().equals(TRANSIENT_OPENING))) {
+      violations.report(this, "a failed trial emitted " + TRANSIENT_OPENING);
+    }
   }
 
   /** An upgrade is a new input, so the breaker opens again. */

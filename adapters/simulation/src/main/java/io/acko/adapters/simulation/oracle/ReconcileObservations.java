@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * it.
  */
 public final class ReconcileObservations implements OperatorListener {
-  /** A later trial time must have been written with a wrong clock. */
-  private static final Duration LONGEST_OPEN = Duration.ofHours(4);
-
   private final Map<ClusterKey, ObservedCluster> shown = new TreeMap<>();
   private final List<String> formerBuilds = new ArrayList<>();
 
@@ -116,7 +113,7 @@ public final class ReconcileObservations implements OperatorListener {
         || hasRecovered(resource)
         || (resource.status().breaker().state() instanceof BreakerOpenState open
             && (!now.isBefore(open.nextTrial())
-                || now.plus(longestWait(resource)).isBefore(open.nextTrial())));
+                || now.plus(longestWait(resource, open)).isBefore(open.nextTrial())));
   }
 
   /** Whether any server runs the revision that opened the breaker, which proves it valid. */
@@ -138,12 +135,12 @@ public final class ReconcileObservations implements OperatorListener {
   }
 
   /** A reset that an upgrade has scheduled is at most a minute away. */
-  private Duration longestWait(ClusterResource resource) {
+  private Duration longestWait(ClusterResource resource, BreakerOpenState open) {
     return Stream.of(resource.status().operatorVersion(), currentBuild)
             .map(build -> input(resource, build).scheduled())
             .anyMatch(resource.status().breaker().input()::equals)
         ? Duration.ofMinutes(1)
-        : LONGEST_OPEN;
+        : BreakerLimits.longestWait(open, resource.spec().document());
   }
 
   private static ReconcileInputHash input(ClusterResource resource, String build) {

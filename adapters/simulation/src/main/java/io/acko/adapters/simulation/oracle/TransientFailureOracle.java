@@ -24,28 +24,26 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.spec.CircuitBreakerOverrides;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
- * jitter), that the breaker opens at the threshold unless independent work is unfinished, and that
- * only failures are counted, which excludes a Retry-After and monitoring objects. For a delayed
- * write from a former leader, only the count is checked.
+ * jitter), that the breaker opens at the threshold unless independent work is unfinished, that its
+ * trials are one maximum backoff apart, and that only failures are counted, which excludes a
+ * Retry-After and monitoring objects. For a delayed write from a former leader, only the count is
+ * checked.
  */
 public final class TransientFailureOracle implements Oracle {
   private static final int LIMIT = 10;
-  private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
-  private static final Duration LONGEST_ASKED = Duration.ofHours(1);
   private static final double JITTER = 0.1;
 
   private final OperatorClock clock;
@@ -135,7 +133,30 @@ public final class TransientFailureOracle implements Oracle {
         boolean same = before.input().equals(after.input()) && !forced;
         moved(change, same ? from.failures() : 0, after);
       }
+      if (after.state() instanceof BreakerOpenState open
+          && open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES
+          && open.failures() != before.state().failures()
+          && clock.changeCount() == 0) {
+        checkNextTrial(before, after, BreakerLimits.maxBackoff(change.after().spec()));
+      }
     }
+  }
+
+  /** A later trial delays the recovery, and an earlier one loads an API server that is failing. */
+  private void checkNextTrial(CircuitBreaker before, CircuitBreaker after, Duration maxBackoff) {
+    Instant trial = after.opening().orElseThrow().nextTrial();
+    Instant latest = clock.now().plus(maxBackoff);
+    check(!trial.isAfter(latest), "next trial at " + trial + ", expected by " + latest);
+    Optional<BreakerOpenState> former = before.opening();
+    if (former.isEmpty()
+        || former.get().cause() != BreakerOpenCause.CONSECUTIVE_FAILURES
+        || before.openCount() != after.openCount()
+        || !before.input().equals(after.input())) {
+      return;
+    }
+    Instant earliest =
+        former.get().nextTrial().plusMillis((long) (maxBackoff.toMillis() * (1 - JITTER)) - 1);
+    check(!trial.isBefore(earliest), "next trial at " + trial + ", expected from " + earliest);
   }
 
   private void moved(StoreChange change, int failures, CircuitBreaker after) {
@@ -252,28 +273,23 @@ public final class TransientFailureOracle implements Oracle {
         && resource.status().breaker().state() instanceof BreakerClosedState closed
         && !views.hasExit(resource, decision.at())
         && !views.isOfAFormerBuild(resource)) {
+      Instant latest = decision.at().plus(BreakerLimits.maxBackoff(resource.spec().document()));
       closed
           .nextAttempt()
           .filter(decision.at()::isBefore)
           // A longer delay must have been written with a wrong clock.
-          .filter(due -> !decision.at().plus(LONGEST_ASKED).isBefore(due))
+          .filter(due -> !latest.isBefore(due))
           .ifPresent(due -> check(false, "tried at " + decision.at() + " before " + due));
     }
   }
 
   private static Duration nominal(int failures, JsonObject spec) {
-    CircuitBreakerOverrides asked = CircuitBreakerOverrides.read(spec.map("circuitBreaker"));
-    Duration first = asked.initialBackoff().orElse(FIRST_WAIT);
-    Duration longest = longer(asked.maxBackoff().orElse(LONGEST_WAIT), first);
-    Duration wait = first;
+    Duration longest = BreakerLimits.maxBackoff(spec);
+    Duration wait = BreakerLimits.initialBackoff(spec);
     for (int i = 1; i < failures && wait.compareTo(longest) < 0; i++) {
       wait = wait.multipliedBy(2);
     }
     return wait.compareTo(longest) < 0 ? wait : longest;
-  }
-
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? other : one;
   }
 
   private void check(boolean holds, String otherwise) {

@@ -1,11 +1,15 @@
 package io.acko.adapters.simulation.scenario;
 
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.BreakerLimits;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreakerState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,25 +23,20 @@ final class ConvergenceDeadline {
   /** Termination (30 s), startup (35 s), migrations, two stability checks and PDB retries. */
   private static final Duration EACH = Duration.ofMinutes(5);
 
-  /** A longer stored delay comes from a wrong clock and is ignored by the operator. */
-  private static final Duration LONGEST_WAIT = Duration.ofHours(4);
-
   private ConvergenceDeadline() {}
 
   static Duration of(SimulationEnvironment env) {
     int nodes = env.user().pods().size() + env.user().spec().size();
-    return breaker(env).plus(ONCE).plus(EACH.multipliedBy(nodes));
+    Duration breaker = env.user().cluster().map(one -> breaker(env, one)).orElse(Duration.ZERO);
+    return breaker.plus(ONCE).plus(EACH.multipliedBy(nodes));
   }
 
-  private static Duration breaker(SimulationEnvironment env) {
+  /** A stored delay beyond the limit for its kind of failure does not extend the deadline. */
+  private static Duration breaker(SimulationEnvironment env, StoredObject cluster) {
     Instant now = env.engine().now();
-    return env.user()
-        .cluster()
-        .flatMap(cluster -> due(cluster.clusterStatus().breaker().state()))
-        .map(due -> Duration.between(now, due))
-        .filter(wait -> !wait.isNegative())
-        .map(wait -> wait.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait)
-        .orElse(Duration.ZERO);
+    CircuitBreakerState state = cluster.clusterStatus().breaker().state();
+    Duration wait = Duration.between(now, due(state).filter(now::isBefore).orElse(now));
+    return Collections.min(List.of(wait, BreakerLimits.longestWait(state, cluster.spec())));
   }
 
   private static Optional<Instant> due(CircuitBreakerState state) {

@@ -87,6 +87,25 @@ final class InjectedBugs {
         : status;
   }
 
+  /** Waits as long after transient failures as after a permanent one. */
+  static ClusterStatus postponingTrials(ClusterStatus status) {
+    CircuitBreaker breaker = status.breaker();
+    if (!(breaker.state() instanceof BreakerOpenState open)) {
+      return status;
+    }
+    BreakerOpenState later =
+        new BreakerOpenState(
+            open.cause(),
+            open.reason(),
+            open.message(),
+            open.since(),
+            open.since().plus(Duration.ofMinutes(30)),
+            open.failures(),
+            open.failedTrials());
+    return with(
+        status, status.phase(), new CircuitBreaker(later, breaker.input(), breaker.openCount()));
+  }
+
   static ClusterStatus alwaysCompleted(ClusterStatus status) {
     return with(status, Optional.of(ClusterPhase.COMPLETED), status.breaker());
   }

@@ -59,6 +59,18 @@ class OracleSensitivityTest {
   }
 
   @Test
+  void detectsLateTrialAfterTransientFailures() {
+    SetupHook opensAtOnce =
+        env -> {
+          env.user().spec().breaker(JsonObject.build().put("failureThreshold", 1).build());
+          env.writeRejections().reject(Kinds.STATEFUL_SET, ApiFault.serverError(), 1);
+        };
+
+    assertThat(found(InjectedBugs.alteringStatus(InjectedBugs::postponingTrials), opensAtOnce))
+        .contains("TransientFailureOracle");
+  }
+
+  @Test
   void detectsConflictCountedAsFailure() {
     assertThat(found(InjectedBugs.countingConflicts(), failing(ApiFault.conflict())))
         .contains("TransientFailureOracle");

@@ -41,17 +41,20 @@ record CircuitBreakerSpec(
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String initialBackoff,
-    @JsonPropertyDescription("Maximum retry delay, for example 5m.")
+    @JsonPropertyDescription(
+            "Maximum retry delay, for example 5m. It is also the interval between trial reconciles "
+                + "after transient failures have opened the circuit breaker.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String maxBackoff,
     @JsonPropertyDescription(
-            "Time that the circuit breaker stays open before a trial reconcile, for "
+            "Time between a permanent failure and the first trial reconcile, for "
                 + "example 30m. It doubles after each failed trial.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String openDuration,
-    @JsonPropertyDescription("Maximum time between trial reconciles, for example 4h.")
+    @JsonPropertyDescription(
+            "Maximum time between trial reconciles after a permanent failure, for example 4h.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String maxOpenDuration) {}

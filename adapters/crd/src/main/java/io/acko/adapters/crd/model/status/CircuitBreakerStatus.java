@@ -24,7 +24,7 @@ record CircuitBreakerStatus(
                 + " a trial reconcile is running.")
         @SchemaFrom(type = SchemaEnums.BreakerState.class)
         String state,
-    @JsonPropertyDescription("Why the circuit breaker opened.")
+    @JsonPropertyDescription("Why the circuit breaker is open: the kind of the last failure.")
         @SchemaFrom(type = SchemaEnums.BreakerCause.class)
         String cause,
     @JsonPropertyDescription("Machine-readable reason of the failure.") String reason,
@@ -38,8 +38,8 @@ record CircuitBreakerStatus(
     @JsonPropertyDescription("Number of consecutive failed reconciles.") @Min(0)
         int consecutiveFailures,
     @JsonPropertyDescription(
-            "Number of failed trials since the circuit breaker opened. Each one lengthens"
-                + " the wait.")
+            "Number of failed trials since the circuit breaker opened. After a permanent failure,"
+                + " each one lengthens the wait.")
         @SchemaFrom(type = Integer.class)
         @Min(0)
         Optional<Integer> failedTrials,

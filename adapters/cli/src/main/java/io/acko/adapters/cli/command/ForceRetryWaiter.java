@@ -1,0 +1,101 @@
+package io.acko.adapters.cli.command;
+
+import io.acko.adapters.cli.command.ResourceWatcher.Result;
+import io.acko.adapters.cli.output.ProgressPrinter;
+import io.acko.adapters.crd.mapping.StatusMapping;
+import io.acko.adapters.ui.text.RelativeTime;
+import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.reconcile.report.RemediationHints;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Determines the result of a forced retry. The operator removes the annotation only after it has
+ * written the status of that retry (ADR 0006).
+ */
+final class ForceRetryWaiter {
+  private static final int FAILED = 1;
+  private static final int BLOCKED = 4;
+  private static final int TIMED_OUT = 5;
+
+  private final ProgressPrinter printer;
+  private final TimeSource time;
+  private String state = "the cluster could not be read";
+
+  ForceRetryWaiter(ProgressPrinter printer, TimeSource time) {
+    this.printer = printer;
+    this.time = time;
+  }
+
+  /** Waits until the retry has succeeded or failed, or cannot run. */
+  Result await(ResourceWatcher watcher, Duration timeout) {
+    return watcher
+        .watch(this::onRead, printer, Optional.of(timeout))
+        .orElseGet(() -> new Result(TIMED_OUT, "has no result within --timeout: " + state));
+  }
+
+  private Optional<Result> onRead(JsonObject object, Duration elapsed) {
+    if (object.text("metadata", "deletionTimestamp").isPresent()) {
+      return Optional.of(new Result(FAILED, "is being deleted"));
+    }
+    if (ClusterSpec.read(object.map("spec")).paused()) {
+      return Optional.of(new Result(BLOCKED, "is paused; the retry runs after acko resume"));
+    }
+    if (object.text("metadata", "annotations", ForceRetryAnnotation.ANNOTATION).isPresent()) {
+      state =
+          "the operator has not confirmed the request, which stays in place. Check that the operator runs and watches this namespace, and read its log";
+      printer.show(elapsed, "Waiting for the operator");
+      return Optional.empty();
+    }
+    ClusterStatus status = StatusMapping.read(object.map("status"));
+    if (!status.breaker().isClean()) {
+      return Optional.of(new Result(FAILED, "failed again" + failure(status.breaker())));
+    }
+    Optional<Problem> blocked = status.problem(Category.BLOCKED);
+    if (blocked.isPresent()) {
+      return Optional.of(
+          new Result(
+              BLOCKED,
+              "is blocked (" + blocked.get().reason().text() + "): " + blocked.get().message()));
+    }
+    state = ProgressPrinter.reason(status);
+    if (precedesAttempt(status)) {
+      printer.show(elapsed, state);
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Result(0, "was reconciled, and its circuit breaker is closed. " + state));
+  }
+
+  /** A preflight or the confirmation of a disruption comes before the step that may have failed. */
+  private static boolean precedesAttempt(ClusterStatus status) {
+    Optional<String> activity = status.condition(ConditionType.RECONCILING).map(Condition::reason);
+    return activity.equals(Optional.of(Reason.PREFLIGHT_RUNNING.text()))
+        || status.operatorState().journal().recorded().isPresent();
+  }
+
+  private String failure(CircuitBreaker breaker) {
+    String cause = breaker.message().replaceFirst("\\.$", "");
+    if (breaker.opening().isEmpty()) {
+      return ": " + cause + ". The failure is transient, so the operator keeps retrying.";
+    }
+    BreakerOpenState open = breaker.opening().get();
+    return " (%s): %s. %s The circuit breaker is open; the next trial is %s."
+        .formatted(
+            open.cause().text(),
+            cause,
+            RemediationHints.forCluster(open.reason()),
+            RelativeTime.of(open.nextTrial(), time.now()));
+  }
+}
