@@ -67,7 +67,7 @@ class AdaptersTest {
           "wiring",
           Set.of(ReconcileCluster.class),
           "simulation",
-          Set.of(ReconcileCluster.class, ReconcileBackup.class));
+          Set.of(ReconcileCluster.class, ReconcileBackup.class, ForceRetry.class));
 
   /** The types, besides its Guice module, that code outside an adapter may use. */
   private static final Map<String, Set<String>> ENTRY_TYPES =

@@ -140,9 +140,7 @@ class ScenarioFileCommandTest {
   @Tag("full")
   void reportsProgressForMultipleSeeds() {
     CliRunner.Result result =
-        new CliRunner()
-            .withStdin(CLUSTER + "events: []")
-            .run("simulate", "-", "--seeds", "2");
+        new CliRunner().withStdin(CLUSTER + "events: []").run("simulate", "-", "--seeds", "2");
 
     assertThat(result.code()).isZero();
     assertThat(result.out()).isEqualTo("2 seeds from 1: 0 failed\n");

@@ -15,23 +15,25 @@ import io.acko.domain.json.JsonObject;
 import java.io.InputStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A scenario file. The files that it references are resolved relative to it. */
 final class ScriptFile implements ClusterLoader {
   private final String name;
   private final InputStream input;
-  private final OfflineValidator validator = new OfflineValidator(List.of());
+  private final List<ParsedResource> resources = new ArrayList<>();
+  private OfflineValidator validator = new OfflineValidator(List.of());
 
   private ScriptFile(String name, InputStream input) {
     this.name = name;
     this.input = input;
   }
 
-  /** Reads a scenario file, or standard input if the name is {@code -}. */
-  static Script read(String name, InputStream input) {
-    List<ParsedResource> documents = InputFiles.documents(name, input);
+  /** Parses the documents of a scenario file. */
+  static Script read(String name, List<ParsedResource> documents, InputStream input) {
     if (documents.size() != 1) {
       throw new UsageException(
           name
@@ -50,8 +52,10 @@ final class ScriptFile implements ClusterLoader {
   public ParsedResource read(String other) throws InvalidScriptException {
     try {
       String beside = Path.of(name).resolveSibling(other).toString();
-      List<InputCluster> all =
-          InputCluster.all(InputFiles.read(List.of(beside), input), "default", beside);
+      List<ParsedResource> found = InputFiles.read(List.of(beside), input);
+      resources.addAll(found);
+      validator = new OfflineValidator(resources);
+      List<InputCluster> all = InputCluster.all(found, "default", beside);
       if (all.size() > 1) {
         throw new UsageException(
             beside + " has " + all.size() + " clusters. Use a file with exactly one.");
@@ -62,6 +66,11 @@ final class ScriptFile implements ClusterLoader {
     } catch (UsageException unusable) { // Reported at the line that references the file.
       throw new InvalidScriptException(List.of(String.valueOf(unusable.getMessage())));
     }
+  }
+
+  @Override
+  public Map<String, JsonObject> templates() {
+    return validator.templateValues();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.command;
 
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.simulation.report.DemoStory;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.report.SimulationSummary;
 import io.acko.adapters.simulation.report.TerminalTimeline;
@@ -8,8 +10,10 @@ import io.acko.adapters.simulation.scenario.demo.DemoScenario;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptRunner;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OutputFile;
 import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.text.TextWriter;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +21,8 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,12 +39,13 @@ import picocli.CommandLine.Spec;
     name = "simulate",
     description = {
       "Run the operator against simulated Kubernetes and Aerospike in virtual time.",
-      "Without arguments, runs a demo: a cluster of three pods becomes ready, an "
-          + "Enterprise-only setting opens the circuit breaker, ten transient failures "
-          + "open it again, and it recovers both times.",
-      "With FILE, runs your own scenario of spec changes, node drains and faults "
-          + "while clients write (see samples/scenario-drain.yaml). The scenario passes "
-          + "if no acknowledged write is lost and the cluster becomes stable.",
+      "Without arguments, shows how the circuit breaker treats a permanent and a "
+          + "transient failure, and an upgrade during a node drain.",
+      "With a manifest as FILE, rehearses an upgrade, a drain and a lost machine for "
+          + "each of its clusters, and prints a verdict for each.",
+      "With a scenario as FILE, runs your own spec changes, node drains and faults "
+          + "while clients write (see samples/scenario-drain.yaml). Unless it expects "
+          + "otherwise, it passes if no acknowledged write is lost and the cluster becomes stable.",
       "With --profile, runs a randomized test and lists its random choices. Add "
           + "--seeds to run many seeds on all cores, or --shrink to reduce a failing seed"
           + " to a minimal timeline and a regression test.",
@@ -48,11 +55,14 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:the simulation passed",
-      "1:data was lost, the cluster did not become stable, or another check failed",
-      "2:invalid file or option"
+      "1:a check or an expectation failed, or a rehearsal stopped writes",
+      "2:invalid file or option",
+      "4:in a rehearsal, the operator waits for a person",
+      "6:a rehearsal lost data"
     })
 public final class SimulateCommand implements Callable<Integer> {
-  private static final int DEFAULT_WIDTH = 110;
+  private static final int DEFAULT_WIDTH = 120;
+  private static final int SUMMARY_WIDTH = 100;
 
   private final Map<String, String> environment;
   private final InputStream input;
@@ -62,7 +72,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "Scenario file, or - for standard input.")
+      description = "Manifest or scenario file, or - for standard input.")
   private Optional<String> file = Optional.empty();
 
   @Option(
@@ -87,7 +97,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "Path of the HTML report (default: ${DEFAULT-VALUE}).")
+      description = "Path of the HTML report (default: ${DEFAULT-VALUE}; for a manifest, none).")
   private String html = "acko-simulation.html";
 
   @Option(
@@ -109,6 +119,15 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "Reduce a failing --seed of a --profile to a minimal run.")
   private boolean shrink = false;
 
+  @Option(
+      names = "--fill",
+      paramLabel = "PERCENT",
+      description = "How full the storage of a manifest's cluster is (default: ${DEFAULT-VALUE}).")
+  private int fill = 50;
+
+  @Option(names = "--verbose", description = "Print the timeline of the demo or of each rehearsal.")
+  private boolean verbose = false;
+
   public SimulateCommand(Map<String, String> environment, InputStream input) {
     this.environment = Map.copyOf(environment);
     this.input = input;
@@ -123,8 +142,16 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new UsageException("--shrink requires --profile and cannot be used with --seeds.");
     }
     requireSeeds();
+    List<ParsedResource> documents =
+        file.map(name -> InputFiles.documents(name, input)).orElse(List.of());
+    if (documents.stream().anyMatch(one -> !one.kind().isEmpty() || !one.apiVersion().isEmpty())) {
+      return rehearse(documents, file.orElseThrow());
+    }
+    if (isGiven("--fill")) {
+      throw new UsageException("--fill requires a manifest. In a scenario file, set `fill: 50%`.");
+    }
     if (file.isPresent()) {
-      Script script = ScriptFile.read(file.get(), input);
+      Script script = ScriptFile.read(file.get(), documents, input);
       String title = file.get().equals("-") ? "scenario" : file.get();
       return seeded(seed.orElse(script.seed()), at -> ScriptRunner.run(script.withSeed(at), title));
     }
@@ -140,9 +167,43 @@ public final class SimulateCommand implements Callable<Integer> {
     return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::demo) : demo();
   }
 
+  private int rehearse(List<ParsedResource> resources, String name) {
+    if (fill < 0 || fill > 100) {
+      throw new UsageException("--fill is " + fill + ". Use a percentage from 0 to 100.");
+    }
+    if (seeds > 0) {
+      throw new UsageException("--seeds cannot be used with a manifest. Use --seed.");
+    }
+    List<Integer> reports = new ArrayList<>();
+    RehearsalRunner runner =
+        new RehearsalRunner(
+            writer(),
+            fill,
+            seed.orElse(1L),
+            (suffix, run) -> {
+              if (verbose) {
+                writer().section(run.title());
+                timeline().print(run);
+              }
+              if (isGiven("--html")) {
+                reports.add(write(html.replaceFirst("(\\.html?)?$", "-" + suffix + ".html"), run));
+              }
+            });
+    int code = runner.run(resources, name);
+    return code == 0 && reports.contains(1) ? 1 : code;
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  private TextWriter writer() {
+    return new TextWriter(spec.commandLine().getOut(), SUMMARY_WIDTH);
+  }
+
   /** Rejects an empty or ignored range, which would otherwise be reported as passed. */
   private void requireSeeds() {
-    boolean given = spec.commandLine().getParseResult().hasMatchedOption("--seeds");
+    boolean given = isGiven("--seeds");
     if (given && seeds < 1) {
       throw new UsageException("--seeds is " + seeds + ". It must be at least 1.");
     }
@@ -167,7 +228,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private int one(RunRecording recording) {
     timeline().print(recording);
-    int written = write(SimulationReport.render(recording));
+    int written = write(html, recording);
     PrintWriter out = spec.commandLine().getOut();
     SimulationSummary.of(recording).print(out);
     out.flush();
@@ -175,38 +236,33 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int demo() {
-    long number = seed.orElse(1L);
-    RunRecording run;
-    try {
-      run = new DemoScenario(number).run();
-    } catch (IllegalStateException broken) {
-      return failed("The demo failed with seed " + number + ": " + broken.getMessage());
+    RunRecording run = new DemoScenario(seed.orElse(1L)).run();
+    if (verbose || !run.passed()) {
+      return one(run);
     }
-    return one(run);
+    new DemoStory(run).print(writer());
+    return write(html, run);
   }
 
-  private int write(String page) {
+  private int write(String name, RunRecording run) {
     try {
-      Path path = Path.of(html);
+      Path path = Path.of(name);
       OutputFile.PAGE.requireOverwritable(path);
-      Files.writeString(path, page);
-      spec.commandLine().getOut().println("HTML report: " + path.toAbsolutePath().normalize());
+      Files.writeString(path, SimulationReport.render(run));
+      spec.commandLine().getOut().println("HTML report: " + path);
       spec.commandLine().getOut().flush();
       return 0;
     } catch (IOException | InvalidPathException unwritable) {
       return failed(
-          "Cannot write " + html + " (" + unwritable + "). Choose a different path with --html.");
+          "Cannot write " + name + " (" + unwritable + "). Choose a different path with --html.");
     }
   }
 
   private Optional<String> demo(long number) {
-    try {
-      return new DemoScenario(number).run().equals(new DemoScenario(number).run())
-          ? Optional.empty()
-          : Optional.of("two runs with the same seed differ");
-    } catch (IllegalStateException broken) {
-      return Optional.of(String.valueOf(broken.getMessage()));
-    }
+    RunRecording run = new DemoScenario(number).run();
+    return run.equals(new DemoScenario(number).run())
+        ? problem(run)
+        : Optional.of("two runs with the same seed differ");
   }
 
   private int many(long first, LongFunction<Optional<String>> trial) {

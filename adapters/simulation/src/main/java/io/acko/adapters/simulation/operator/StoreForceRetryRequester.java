@@ -12,10 +12,10 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /** Annotates clusters in the store on behalf of the CLI user. */
-final class StoreForceRetryRequester implements ForceRetryRequester {
+public final class StoreForceRetryRequester implements ForceRetryRequester {
   private final ObjectStore store;
 
-  StoreForceRetryRequester(ObjectStore store) {
+  public StoreForceRetryRequester(ObjectStore store) {
     this.store = store;
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.report;
 
+import io.acko.adapters.simulation.scenario.script.QuiescenceCheck;
 import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
@@ -75,8 +76,16 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
     if (run.passed()) {
       return new RehearsalVerdict(Outcome.OK, figures, List.of());
     }
-    Optional<Problem> wait = run.chart().lastStatus().waitForPerson();
+    Optional<Problem> wait = pendingWait(run);
     return explained(wait.isPresent() ? Outcome.WAITS : Outcome.FAILS, figures, wait, run);
+  }
+
+  private static Optional<Problem> pendingWait(RunRecording run) {
+    ClusterStatus status = run.chart().lastStatus();
+    return status.problems().stream()
+        .filter(QuiescenceCheck::needsDecision)
+        .findFirst()
+        .or(() -> status.problem(Category.EXPECTED_WAIT));
   }
 
   private static RehearsalVerdict explained(
@@ -102,9 +111,12 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
     long failedWrites = last.attempted() - last.acknowledged();
     figures.add(failedWrites + " of " + last.attempted() + " writes failed");
     figures.add(duration(run));
+    if (!run.passed()) {
+      return String.join(", ", figures);
+    }
     waits(run).entrySet().stream()
         .max(Map.Entry.comparingByValue())
-        .filter(wait -> run.passed() && wait.getValue().compareTo(NOTABLE_WAIT) >= 0)
+        .filter(wait -> wait.getValue().compareTo(NOTABLE_WAIT) >= 0)
         .ifPresent(
             wait ->
                 figures.add(
@@ -114,7 +126,7 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
 
   /** The run goes on for a while after the cluster has settled. */
   private static String duration(RunRecording run) {
-    if (!run.passed() && run.chart().lastStatus().waitForPerson().isPresent()) {
+    if (!run.passed() && run.chart().last().missing() == 0) {
       return "not finished";
     }
     List<Span> phases = Span.of(run.timeline(), entry -> entry.phase());

@@ -4,9 +4,11 @@ import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.PodInterval;
 import io.acko.adapters.simulation.scenario.timeline.PodTimeline;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.domain.status.ClusterPhase;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -59,6 +61,11 @@ public record SimulationSummary(
   private static String conclusion(RunRecording run, ClusterSample last) {
     if (!run.passed()) {
       return "Failed.";
+    }
+    boolean completed =
+        run.chart().lastStatus().phase().equals(Optional.of(ClusterPhase.COMPLETED));
+    if (last.missing() > 0 || !completed) {
+      return "Passed: the run ended as expected.";
     }
     return last.attempted() > 0
         ? "Passed: no acknowledged write was lost and the cluster is stable."

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.aerospike.data.BulkRecords;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
@@ -12,22 +13,24 @@ public final class BulkFill {
 
   private BulkFill() {}
 
-  /** Fills the only namespace to this percentage of its storage. */
+  /** Fills each namespace to this percentage of its storage. */
   public static void to(SimulationEnvironment env, int percentFull) {
+    Server first = env.aerospike().mesh().running().getFirst();
+    first.namespaces().forEach(data -> fill(env, data, percentFull));
+  }
+
+  private static void fill(SimulationEnvironment env, NodeNamespace data, int percentFull) {
     Mesh mesh = env.aerospike().mesh();
     Server first = mesh.running().getFirst();
-    long perNode =
-        StorageUsage.of(first, first.namespaces().getFirst()).total()
-            * percentFull
-            / 100
-            / RECORD_BYTES;
+    long perNode = StorageUsage.of(first, data).total() * percentFull / 100 / RECORD_BYTES;
     long perPartition =
         perNode
             * mesh.running().size()
-            / first.setting(first.namespaces().getFirst().namespace(), "replication-factor")
+            / Math.min(mesh.running().size(), first.setting(data.namespace(), "replication-factor"))
             / BulkRecords.PARTITIONS;
     mesh.setRecordBytes(RECORD_BYTES);
     mesh.fill(
+        data.namespace(),
         new BulkRecords(
             new BulkRecords.Profile(
                 0,

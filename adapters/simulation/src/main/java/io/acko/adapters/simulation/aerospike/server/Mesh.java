@@ -10,7 +10,9 @@ import io.acko.adapters.simulation.engine.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -28,6 +30,7 @@ public final class Mesh {
   private final DiskStore diskStore;
   private final OrphanState orphans = new OrphanState(this);
   private BulkRecords bulk = BulkRecords.none();
+  private final Map<String, BulkRecords> bulkByNamespace = new TreeMap<>();
   private long recordBytes = StorageUsage.RECORD_BYTES;
   private final List<MeshListener> listeners = new ArrayList<>();
   private long namesUnresolvedUntil = Long.MIN_VALUE;
@@ -62,7 +65,9 @@ public final class Mesh {
     running.add(server);
     applyRecordBytes(server);
     int records = diskStore.load(server);
-    server.namespaces().forEach(data -> data.bulk().join(bulk));
+    server
+        .namespaces()
+        .forEach(data -> data.bulk().join(bulkByNamespace.getOrDefault(data.namespace(), bulk)));
     boolean loadsBulk = server.namespaces().stream().anyMatch(data -> data.bulk().records() > 0);
     Duration coldStart = loadsBulk ? bulk.profile().coldStart() : Duration.ZERO;
     notifyListeners(listener -> listener.started(server));
@@ -360,8 +365,15 @@ public final class Mesh {
 
   /** Fills the only namespace of a stable cluster. */
   public void fill(BulkRecords records) {
+    fill(running.getFirst().namespaces().getFirst().namespace(), records);
+  }
+
+  /** Fills one namespace of a stable cluster. */
+  public void fill(String namespace, BulkRecords records) {
     bulk = records;
-    running.forEach(server -> server.namespaces().getFirst().bulk().fill(records));
+    bulkByNamespace.put(namespace, records);
+    running.forEach(
+        server -> server.nodeNamespace(namespace).ifPresent(data -> data.bulk().fill(records)));
   }
 
   public BulkRecords bulk() {

@@ -5,8 +5,11 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.TrueClusterHealth;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +42,28 @@ public final class QuiescenceCheck {
   /** Whether the cluster is hibernated as requested. */
   public boolean isHibernated() {
     return hasReached(ClusterPhase.HIBERNATED) && apiFaults.isInactive();
+  }
+
+  /** Whether nothing more happens unless a person acts. */
+  boolean isSettled() {
+    return isQuiescent() || isHibernated() || hasReached(ClusterPhase.PAUSED) || waitsForPerson();
+  }
+
+  private boolean waitsForPerson() {
+    ClusterStatus status = status();
+    // The pods of a failed Kubernetes node are removed after some minutes, which may end the wait.
+    if (!apiFaults.isInactive() || status.problem(Reason.KUBERNETES_NODE_DOWN).isPresent()) {
+      return false;
+    }
+    return status.problems().stream().anyMatch(QuiescenceCheck::needsDecision)
+        || (nodes.isDraining() && status.problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent());
+  }
+
+  /** Whether a problem holds up a change until a person acts. */
+  public static boolean needsDecision(Problem problem) {
+    return problem.is(Category.BLOCKED)
+        || problem.reason() == Reason.PERMANENT_ERROR
+        || problem.reason() == Reason.AWAITING_CANARY_APPROVAL;
   }
 
   /** Describes what is still pending. */
@@ -78,7 +103,7 @@ public final class QuiescenceCheck {
             == env.user().cluster().map(StoredObject::generation).orElse(-1L);
   }
 
-  private ClusterStatus status() {
+  ClusterStatus status() {
     return env.user().cluster().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
   }
 }

@@ -3,37 +3,59 @@ package io.acko.adapters.simulation.scenario.script;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A parsed scenario file.
  *
  * @param spec the initial spec with defaults applied
+ * @param templates the template specs by name
+ * @param fillPercent how full the storage is at the start
  * @param nodes the number of Kubernetes nodes
  * @param migrationSlowdown multiplies the duration of migrations
  * @param writers the client workloads
  * @param limit the maximum virtual time
  * @param events the events, in order
+ * @param expectations what must hold at the end
  */
 public record Script(
     ClusterKey cluster,
     JsonObject spec,
+    Map<String, JsonObject> templates,
     long seed,
     int nodes,
+    int fillPercent,
     int migrationSlowdown,
     List<Writer> writers,
     Duration limit,
-    List<ScriptEvent> events) {
+    List<ScriptEvent> events,
+    List<Expectation> expectations) {
   /** Nodes are named by letters. */
   public static final int MAX_NODES = 26;
 
   public Script {
     writers = List.copyOf(writers);
     events = List.copyOf(events);
+    templates = Collections.unmodifiableMap(new TreeMap<>(templates));
+    expectations = List.copyOf(expectations);
   }
 
   public Script withSeed(long another) {
-    return new Script(cluster, spec, another, nodes, migrationSlowdown, writers, limit, events);
+    return new Script(
+        cluster,
+        spec,
+        templates,
+        another,
+        nodes,
+        fillPercent,
+        migrationSlowdown,
+        writers,
+        limit,
+        events,
+        expectations);
   }
 
   /**
@@ -41,5 +63,17 @@ public record Script(
    *
    * @param pause the time between writes
    */
-  public record Writer(String namespace, int keys, Duration pause) {}
+  public record Writer(String namespace, int keys, Duration pause) {
+    /** The number of keys of a client that names none. */
+    public static final int DEFAULT_KEYS = 100;
+
+    /** Returns the default clients of a spec. */
+    public static List<Writer> forEachNamespace(JsonObject spec) {
+      return spec.map("aerospikeConfig")
+          .objects("namespaces")
+          .flatMap(namespace -> namespace.text("name").stream())
+          .map(name -> new Writer(name, DEFAULT_KEYS, Duration.ofSeconds(1)))
+          .toList();
+    }
+  }
 }

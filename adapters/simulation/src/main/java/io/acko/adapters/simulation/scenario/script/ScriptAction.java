@@ -67,7 +67,14 @@ public sealed interface ScriptAction {
   /** Delays the responses of a pod's Aerospike server for some time. */
   record Slow(String pod, Duration by, Duration length) implements ScriptAction {}
 
-  /** Sets the force-reconcile annotation. */
+  /** Checks the cluster without changing it. */
+  record Expect(List<Expectation> expectations) implements ScriptAction {
+    public Expect {
+      expectations = List.copyOf(expectations);
+    }
+  }
+
+  /** Requests a retry, as {@code acko force-reconcile} does. */
   record Force() implements ScriptAction {}
 
   /** Crashes and restarts the operator. */

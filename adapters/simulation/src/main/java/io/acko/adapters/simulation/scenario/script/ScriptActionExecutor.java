@@ -4,8 +4,10 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.operator.StoreForceRetryRequester;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.application.usecase.ForceRetry;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +86,8 @@ public final class ScriptActionExecutor {
       case ScriptAction.Delete(String name) -> onPod(name, this::delete);
       case ScriptAction.ApiErrors errors -> done(() -> injectApiFault(errors));
       case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
+      case ScriptAction.Expect _ ->
+          throw new IllegalArgumentException("ScriptRunner checks expectations");
       case ScriptAction.Force() -> done(this::force);
       case ScriptAction.OperatorCrash() -> done(env.operator()::crash);
       case ScriptAction.LeaderChange() -> done(this::changeLeader);
@@ -144,6 +148,14 @@ public final class ScriptActionExecutor {
   private void injectApiFault(ScriptAction.ApiErrors errors) {
     fault(errors.description());
     apiFaults.begin(errors);
+    env.engine()
+        .after(
+            errors.duration(),
+            () -> {
+              if (apiFaults.isInactive()) {
+                endApiFaults();
+              }
+            });
   }
 
   private void slowDown(ScriptAction.Slow scriptAction) {
@@ -161,8 +173,8 @@ public final class ScriptActionExecutor {
   }
 
   private void force() {
-    user("sets the force-reconcile annotation");
-    env.user().force();
+    user("runs acko force-reconcile");
+    var _ = new ForceRetry(new StoreForceRetryRequester(env.kubernetes().store())).force(cluster);
   }
 
   private void changeLeader() {

@@ -9,25 +9,38 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
+import io.acko.adapters.simulation.scenario.BulkFill;
 import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.script.Expectation.Subject;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
+import io.acko.adapters.simulation.scenario.timeline.Attempt;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Runs a scenario file from cluster creation until the cluster is stable again. */
+/**
+ * Runs a scenario file from cluster creation until the cluster has settled, and checks its
+ * expectations.
+ */
 public final class ScriptRunner {
   private static final int TRACE_KEPT = 1;
   private static final Duration CREATION = Duration.ofMinutes(30);
 
   /** Extra time for late effects, such as one more status write. */
   private static final Duration AFTERWARDS = Duration.ofMinutes(1);
+
+  /** Long enough for the idle operator to see the fill. */
+  private static final Duration USAGE_OBSERVED = Duration.ofMinutes(2);
 
   private final Script script;
   private final SimulationEnvironment env;
@@ -77,13 +90,18 @@ public final class ScriptRunner {
       problem("the initial cluster did not become ready: " + quiescence.pendingWork());
       return recorder.finish(title, problems);
     }
+    if (script.fillPercent() > 0) {
+      BulkFill.to(env, script.fillPercent());
+      engine.run(USAGE_OBSERVED);
+    }
     recorder.restart();
     begin = engine.clock().elapsed();
     write();
     if (script.events().stream().allMatch(this::execute)) {
-      awaitStable();
+      awaitSettled();
+      checkEndState();
     }
-    requireEveryWrite();
+    checkRecords();
     violations.all().forEach(found -> problem(found.message()));
     return recorder.finish(title, problems);
   }
@@ -101,6 +119,13 @@ public final class ScriptRunner {
                     .build())
             .put("spec", script.spec())
             .build();
+    script
+        .templates()
+        .forEach(
+            (name, spec) -> {
+              ObjectKey key = new ObjectKey(Kinds.TEMPLATE, "", name);
+              var _ = env.kubernetes().store().create(StoreWriter.USER, key, key.with(spec));
+            });
     env.operator().start();
     var _ =
         env.kubernetes().store().create(StoreWriter.USER, ObjectKey.of(script.cluster()), whole);
@@ -135,16 +160,62 @@ public final class ScriptRunner {
               + quiescence.pendingWork());
       return false;
     }
+    if (event.action() instanceof ScriptAction.Expect(List<Expectation> expectations)) {
+      expectations.forEach(this::check);
+      return true;
+    }
     executor.perform(event.action()).ifPresent(why -> problem(event.place() + ": " + why));
     return true;
   }
 
-  private void awaitStable() {
-    boolean settled = engine.runUntil(quiescence::isQuiescent, left());
-    engine.run(AFTERWARDS);
-    if (!settled || !engine.runUntil(quiescence::isQuiescent, left())) {
+  /** The status lags behind the last action, so the cluster must still be settled later. */
+  private void awaitSettled() {
+    do {
+      var _ = engine.runUntil(quiescence::isSettled, left());
+      engine.run(AFTERWARDS);
+    } while (!quiescence.isSettled() && left().isPositive());
+  }
+
+  private void checkEndState() {
+    if (!describesEndState() && !quiescence.isQuiescent()) {
       problem("the cluster did not become stable: " + quiescence.pendingWork());
     }
+    script.expectations().forEach(this::check);
+  }
+
+  private boolean describesEndState() {
+    return script.expectations().stream().anyMatch(Expectation::describesEndState);
+  }
+
+  private void check(Expectation expectation) {
+    String actual = actual(expectation);
+    if (!expectation.isMetBy(actual)) {
+      problem(expectation.mismatch(actual));
+    }
+  }
+
+  private String actual(Expectation expectation) {
+    ClusterStatus status = quiescence.status();
+    Optional<Condition> condition = ConditionType.of(expectation.name()).flatMap(status::condition);
+    return switch (expectation.subject()) {
+      case BREAKER -> status.breaker().opening().isPresent() ? "Open" : "Closed";
+      case BREAKER_REASON ->
+          status.breaker().opening().map(open -> open.cause().text()).orElse("absent");
+      case FAILED_ATTEMPTS ->
+          String.valueOf(recorder.attempts().stream().filter(Attempt::failed).count());
+      case PHASE -> status.phase().map(phase -> phase.text()).orElse("absent");
+      case READY_PODS -> String.valueOf(status.size());
+      case LOST_RECORDS ->
+          String.valueOf(
+              env.loads().stream().mapToInt(load -> load.lostPermanently().size()).sum());
+      case CONDITION -> condition.map(found -> found.status().text()).orElse("absent");
+      case CONDITION_REASON -> condition.map(Condition::reason).orElse("absent");
+      case EVENTS ->
+          String.valueOf(
+              env.kubernetes().store().list(Kinds.EVENT).stream()
+                  .filter(event -> event.body().has("reason", expectation.name()))
+                  .count());
+    };
   }
 
   private Duration left() {
@@ -152,7 +223,15 @@ public final class ScriptRunner {
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  private void requireEveryWrite() {
+  private void checkRecords() {
+    if (script.expectations().stream().anyMatch(one -> one.subject() == Subject.LOST_RECORDS)) {
+      return;
+    }
+    if (describesEndState()) {
+      // The expected state may have no server that could be read.
+      check(new Expectation("by default", Subject.LOST_RECORDS, "", "0"));
+      return;
+    }
     for (int i = 0; i < env.loads().size(); i++) {
       String namespace = script.writers().get(i).namespace();
       WriteAudit.of(namespace, env.loads().get(i).client()).ifPresent(this::problem);

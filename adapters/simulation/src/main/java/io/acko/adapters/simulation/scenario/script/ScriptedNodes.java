@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
 public final class ScriptedNodes {
+  /** Stands for the first pod, whose name depends on the racks. */
+  public static final String FIRST_POD = "the first pod";
+
   /** The eviction retry interval of {@code kubectl drain}. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
@@ -125,6 +128,9 @@ public final class ScriptedNodes {
   }
 
   private Optional<StoredObject> pod(String name) {
+    if (name.equals(FIRST_POD)) {
+      return env.user().pods().stream().findFirst();
+    }
     String namespace = env.user().cluster().map(one -> one.key().namespace()).orElse("");
     return env.kubernetes().store().get(new ObjectKey(Kinds.POD, namespace, name));
   }

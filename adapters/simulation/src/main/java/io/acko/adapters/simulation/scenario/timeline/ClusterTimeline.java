@@ -11,7 +11,10 @@ import java.util.List;
  * @param samples the samples in chronological order
  */
 public record ClusterTimeline(
-    List<PodTimeline> pods, List<ClusterSample> samples, List<Attempt> attempts, List<StatusSample> statuses) {
+    List<PodTimeline> pods,
+    List<ClusterSample> samples,
+    List<Attempt> attempts,
+    List<StatusSample> statuses) {
   public ClusterTimeline {
     pods = List.copyOf(pods);
     samples = List.copyOf(samples);

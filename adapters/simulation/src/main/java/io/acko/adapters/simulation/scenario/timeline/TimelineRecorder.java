@@ -46,6 +46,11 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     env.engine().afterEachEvent(this::sampleIfDue);
   }
 
+  /** Returns the attempts so far, with times since the start of the simulation. */
+  public List<Attempt> attempts() {
+    return List.copyOf(recorder.attempts());
+  }
+
   /** Adds a timeline entry. */
   public void add(Actor actor, String text) {
     recorder.add(actor, text);

@@ -18,8 +18,7 @@ class DemoScenarioTest {
   @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34, 55, 89, -1, Long.MAX_VALUE})
   @Tag("nightly")
   void passesWithAnySeed(long seed) {
-    EventLog timeline = new DemoScenario(seed).run().timeline();
-    assertThat(timeline.entries()).isNotEmpty();
+    assertThat(new DemoScenario(seed).run().problems()).isEmpty();
   }
 
   @Test
@@ -37,21 +36,20 @@ class DemoScenarioTest {
             .map(EventLog.Entry::text)
             .filter(text -> text.startsWith("event PermanentError"))
             .toList();
-    assertThat(reported).hasSize(2);
-    assertThat(reported.getLast()).contains("10.255.255.1", "CRITICAL");
+    assertThat(reported).as("the first attempt and the forced retry").hasSize(2);
     assertThat(reported.getFirst())
         .contains("aerospikeConfig.xdr")
         .contains("acko.io/force-reconcile");
   }
 
   @Test
-  void writesLittleToCreateAClusterOfThree() {
-    EventLog timeline = RUN.timeline();
-    long writes =
-        timeline.entries().stream()
-            .takeWhile(entry -> !entry.phase().equals("Completed"))
-            .filter(entry -> entry.text().startsWith("wrote"))
-            .count();
-    assertThat(writes).isEqualTo(4);
+  void recordsEachAttemptAndTheTrials() {
+    assertThat(RUN.problems()).isEmpty();
+    assertThat(RUN.chart().attempts())
+        .extracting(attempt -> attempt.text())
+        .hasSize(15)
+        .startsWith("attempt failed", "forced retry failed", "attempt succeeded")
+        .endsWith("attempt failed", "trial failed", "trial succeeded");
+    assertThat(RUN.timeline().entries()).anyMatch(entry -> entry.breaker().equals("HalfOpen"));
   }
 }

@@ -13,6 +13,7 @@ import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -215,7 +216,17 @@ class ScriptRunnerTest {
     JsonObject spec = specBuilder.build();
     Script.Writer writer = new Script.Writer("test", 100, Duration.ofSeconds(1));
     return new Script(
-        KEY, spec, 1, nodes, 1, List.of(writer), Duration.ofHours(2), Arrays.asList(events));
+        KEY,
+        spec,
+        Map.of(),
+        1,
+        nodes,
+        0,
+        1,
+        List.of(writer),
+        Duration.ofHours(2),
+        Arrays.asList(events),
+        List.of());
   }
 
   private static RunRecording runScenario(Script script, ScriptEvent... events) {
@@ -223,12 +234,15 @@ class ScriptRunnerTest {
         new Script(
             script.cluster(),
             script.spec(),
+            script.templates(),
             script.seed(),
             script.nodes(),
+            script.fillPercent(),
             script.migrationSlowdown(),
             script.writers(),
             script.limit(),
-            Arrays.asList(events)),
+            Arrays.asList(events),
+            script.expectations()),
         "test");
   }
 

@@ -5,13 +5,14 @@ import io.acko.adapters.simulation.scenario.script.ScriptAction;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
 import io.acko.adapters.simulation.scenario.script.ScriptedNodes;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Parses the events of a scenario file, in order. */
 final class EventReader {
@@ -27,13 +28,13 @@ final class EventReader {
           "delete",
           "api",
           "slow",
-          "do");
+          "do",
+          "expect");
   private static final List<String> COMMANDS =
       List.of("pause", "resume", "force-reconcile", "operator-crash", "leader-change");
   private static final List<String> RESPONSES =
       List.of("409", "429", "500", "503", "timeout", "lost-response");
   private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
-  private static final Pattern PERCENTAGE = Pattern.compile("(\\d{1,3})%");
   private static final String API = "use {response: 503, rate: 50%, for: 2m}";
   private static final String SLOW = "use {pod: NAME, by: 3s, for: 1m}";
 
@@ -110,6 +111,7 @@ final class EventReader {
       case "crash" -> pod(part).map(ScriptAction.Crash::new);
       case "delete" -> pod(part).map(ScriptAction.Delete::new);
       case "api" -> api(part);
+      case "expect" -> Optional.of(new ScriptAction.Expect(ExpectationReader.read(part)));
       case "slow" -> slow(part);
       default -> part.oneOf(COMMANDS).flatMap(word -> simple(part, word));
     };
@@ -150,27 +152,30 @@ final class EventReader {
     if (!part.isObject(API)) {
       return Optional.empty();
     }
-    part.allowFields(List.of("response", "rate", "for"));
+    part.allowFields(List.of("response", "rate", "for", "kind"));
+    List<String> known = Stream.of(ObjectKind.values()).map(ObjectKind::kind).toList();
+    List<String> kinds = part.child("kind").flatMap(one -> one.oneOf(known)).stream().toList();
     Optional<String> response =
         required(part, "response", API).flatMap(one -> one.oneOf(RESPONSES));
     Optional<Duration> length = required(part, "for", API).flatMap(ScriptValue::duration);
     Optional<Double> share =
         part.child("rate").isEmpty()
             ? Optional.of(1.0)
-            : part.child("rate").flatMap(EventReader::share);
+            : part.child("rate").flatMap(ScriptValue::percentage).map(percent -> percent / 100.0);
     if (response.isEmpty() || length.isEmpty() || share.isEmpty()) {
       return Optional.empty();
     }
     String words =
         "the API server responds to "
             + (share.get() < 1 ? Math.round(100 * share.get()) + " % of" : "all")
+            + kinds.stream().map(kind -> " " + kind).collect(Collectors.joining())
             + " writes with "
             + response.get()
             + " for "
             + length.get().toSeconds()
             + " s";
     return Optional.of(
-        new ScriptAction.ApiErrors(words, fault(response.get()), share.get(), length.get()));
+        new ScriptAction.ApiErrors(words, fault(response.get()), share.get(), length.get(), kinds));
   }
 
   private static ApiFault fault(String response) {
@@ -182,15 +187,6 @@ final class EventReader {
       case "timeout" -> ApiFault.timeout();
       default -> ApiFault.timeout().butApplied();
     };
-  }
-
-  private static Optional<Double> share(ScriptValue part) {
-    Matcher matcher = PERCENTAGE.matcher(part.value().asText().orElse(""));
-    if (!matcher.matches() || Integer.parseInt(matcher.group(1)) > 100) {
-      part.error("is not a percentage", "use a value such as 50%");
-      return Optional.empty();
-    }
-    return Optional.of(Integer.parseInt(matcher.group(1)) / 100.0);
   }
 
   private Optional<ScriptAction> slow(ScriptValue part) {

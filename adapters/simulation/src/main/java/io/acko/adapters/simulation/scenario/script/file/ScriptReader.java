@@ -5,23 +5,33 @@ import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Parses a scenario file. */
 public final class ScriptReader {
   private static final List<String> NAMES =
       List.of(
-          "cluster", "nodes", "seed", "limit", "migrationSlowdown", "webhook", "load", "events");
+          "cluster",
+          "nodes",
+          "seed",
+          "limit",
+          "migrationSlowdown",
+          "webhook",
+          "load",
+          "events",
+          "fill",
+          "expect");
   private static final String CLUSTER = "set `cluster: FILE` or embed the AerospikeCluster";
   private static final Duration LIMIT = Duration.ofHours(4);
   private static final Duration LONGEST_LIMIT = Duration.ofDays(3);
   private static final int MOST_SLOWER = 1_000;
   private static final int MOST_KEYS = 2_000;
   private static final int MAX_WRITES = 20;
-  private static final int KEYS = 100;
   private static final int SECOND = 1_000;
 
   private final ScriptValue file;
@@ -54,7 +64,8 @@ public final class ScriptReader {
             .orElse(true);
     SpecHistory versions = SpecHistory.of(cluster.orElseThrow(), clusters, webhook, errors);
     JsonObject spec = versions.spec();
-    int size = spec.get("size").flatMap(JsonValue::asInteger).orElse(1);
+    int size = spec.get("size").flatMap(JsonValue::asInteger).orElse(ClusterSpec.MAX_SIZE);
+    Map<String, JsonObject> templates = clusters.templates();
     int nodes = number("nodes", 1, Script.MAX_NODES, Math.min(Script.MAX_NODES, size + 1));
     Duration limit = limit();
     List<Script.Writer> writers = writers(spec);
@@ -68,12 +79,15 @@ public final class ScriptReader {
         new Script(
             versions.key(),
             spec,
+            templates,
             number("seed", 0, Integer.MAX_VALUE, 1),
             nodes,
+            file.child("fill").flatMap(ScriptValue::percentage).orElse(0),
             number("migrationSlowdown", 1, MOST_SLOWER, 1),
             writers,
             limit,
-            scriptEvents);
+            scriptEvents,
+            file.child("expect").map(ExpectationReader::read).orElse(List.of()));
     failOnErrors(false);
     return script;
   }
@@ -109,16 +123,12 @@ public final class ScriptReader {
   }
 
   private List<Script.Writer> writers(JsonObject spec) {
-    List<String> namespaces =
-        spec.map("aerospikeConfig").list("namespaces").maps().stream()
-            .flatMap(namespace -> namespace.text("name").stream())
-            .toList();
+    List<Script.Writer> defaults = Script.Writer.forEachNamespace(spec);
     Optional<ScriptValue> load = file.child("load");
     if (load.isEmpty()) {
-      return namespaces.stream()
-          .map(name -> new Script.Writer(name, KEYS, Duration.ofSeconds(1)))
-          .toList();
+      return defaults;
     }
+    List<String> namespaces = defaults.stream().map(Script.Writer::namespace).toList();
     List<Script.Writer> writers = new ArrayList<>();
     for (ScriptValue item : load.get().items()) {
       writer(item, namespaces).ifPresent(writers::add);
@@ -139,7 +149,10 @@ public final class ScriptReader {
       part.error("is missing the field namespace", "use one of " + String.join(", ", namespaces));
       return Optional.empty();
     }
-    int keys = part.child("keys").flatMap(one -> one.number(1, MOST_KEYS)).orElse(KEYS);
+    int keys =
+        part.child("keys")
+            .flatMap(one -> one.number(1, MOST_KEYS))
+            .orElse(Script.Writer.DEFAULT_KEYS);
     int rate = part.child("writesPerSecond").flatMap(one -> one.number(1, MAX_WRITES)).orElse(1);
     return namespace
         .flatMap(one -> one.oneOf(namespaces))

@@ -121,6 +121,16 @@ record ScriptValue(ParsedResource file, String path, JsonValue value, List<Strin
     return number;
   }
 
+  /** Parses a percentage such as {@code 50%}. */
+  Optional<Integer> percentage() {
+    String text = value.asText().orElse("");
+    if (!text.matches("(100|\\d{1,2})%")) {
+      error("is not a percentage", "use a value such as 50%");
+      return Optional.empty();
+    }
+    return Optional.of(Integer.parseInt(text.replace("%", "")));
+  }
+
   /** Parses a duration such as {@code 1h30m}. */
   Optional<Duration> duration() {
     String text = value.asText().orElse("");

@@ -37,11 +37,6 @@ final class SpecHistory {
     key = new ClusterKey(namespace, first.name());
     evaluate(first, Optional.empty());
     current = clusters.withDefaults(first, Optional.empty());
-    reject(
-        first,
-        "templateRef",
-        "templates are not supported in scenarios",
-        "copy the template's values into the spec");
     if (current.map("spec").text("paused").equals(Optional.of("true"))) {
       reject(first, "paused", "a paused cluster never becomes ready", "use `do: pause` later");
     }

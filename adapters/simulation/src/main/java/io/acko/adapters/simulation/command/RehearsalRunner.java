@@ -1,0 +1,86 @@
+package io.acko.adapters.simulation.command;
+
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.simulation.report.RehearsalVerdict;
+import io.acko.adapters.simulation.report.RehearsalVerdict.Outcome;
+import io.acko.adapters.simulation.scenario.demo.Rehearsal;
+import io.acko.adapters.simulation.scenario.script.ScriptRunner;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.file.InputCluster;
+import io.acko.adapters.ui.file.OfflineValidator;
+import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.failure.ValidationFinding;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Runs {@code acko simulate MANIFEST}: every rehearsal for every cluster of a file. */
+final class RehearsalRunner {
+  private final TextWriter writer;
+  private final int fillPercent;
+  private final long seed;
+  private final BiConsumer<String, RunRecording> details;
+
+  /**
+   * Creates a runner.
+   *
+   * @param details receives each run before the verdicts, with a name that suits a file
+   */
+  RehearsalRunner(
+      TextWriter writer, int fillPercent, long seed, BiConsumer<String, RunRecording> details) {
+    this.writer = writer;
+    this.fillPercent = fillPercent;
+    this.seed = seed;
+    this.details = details;
+  }
+
+  /** Prints the verdicts, and returns the exit code of the worst. */
+  int run(List<ParsedResource> resources, String file) {
+    requireValid(resources);
+    List<InputCluster> clusters = InputCluster.all(resources, "default", file);
+    List<Outcome> outcomes = new ArrayList<>();
+    for (InputCluster cluster : clusters) {
+      String prefix = clusters.size() == 1 ? "" : cluster.key().name() + "-";
+      Map<Rehearsal, RehearsalVerdict> verdicts = new EnumMap<>(Rehearsal.class);
+      for (Rehearsal rehearsal : Rehearsal.values()) {
+        String title = cluster.key() + ": " + rehearsal.text();
+        RunRecording run = ScriptRunner.run(rehearsal.script(cluster, fillPercent, seed), title);
+        details.accept(prefix + rehearsal.text().replace(' ', '-'), run);
+        verdicts.put(rehearsal, RehearsalVerdict.of(run));
+      }
+      writer.line(cluster.key() + ", " + fillPercent + "% full, with client writes:");
+      verdicts.forEach(this::print);
+      verdicts.values().forEach(verdict -> outcomes.add(verdict.outcome()));
+    }
+    writer.line("Times are simulated. Set the fill with --fill; see the timelines with --verbose.");
+    writer.flush();
+    return Collections.max(outcomes).exitCode();
+  }
+
+  private void print(Rehearsal rehearsal, RehearsalVerdict verdict) {
+    writer.item(
+        "  %-14s%-14s".formatted(rehearsal.text(), verdict.outcome().text()), verdict.figures());
+    verdict.causes().forEach(cause -> writer.text("    ", cause));
+  }
+
+  private static void requireValid(List<ParsedResource> resources) {
+    OfflineValidator validator = new OfflineValidator(resources);
+    List<String> errors = new ArrayList<>();
+    for (ParsedResource resource : resources) {
+      List<ValidationFinding> findings =
+          OfflineValidator.kind(resource)
+              .map(kind -> validator.validate(resource, kind, Optional.empty()).problems())
+              .orElse(List.of());
+      ValidationFinding.errors(findings)
+          .forEach(error -> errors.add(resource.location(error.path()) + ": " + error.text()));
+    }
+    if (!errors.isEmpty()) {
+      throw new UsageException(String.join(System.lineSeparator(), errors));
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.acko.adapters.simulation.scenario.demo;
+
+import io.acko.adapters.simulation.scenario.script.Script;
+import io.acko.adapters.simulation.scenario.script.ScriptAction;
+import io.acko.adapters.simulation.scenario.script.ScriptEvent;
+import io.acko.adapters.simulation.scenario.script.ScriptedNodes;
+import io.acko.adapters.ui.file.InputCluster;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The standard scenarios of {@code acko simulate MANIFEST}. */
+public enum Rehearsal {
+  UPGRADE,
+  DRAIN,
+  LOST_MACHINE;
+
+  /** Each zone has a spare node even if it runs three pods. */
+  private static final int NODES = 12;
+
+  /** A server needs about a minute to send all its partitions. */
+  private static final int MIGRATION_SLOWDOWN = 15;
+
+  private static final Duration LIMIT = Duration.ofHours(2);
+  private static final Pattern PATCH_VERSION = Pattern.compile("(.*:[^/]*\\d\\.)(\\d{1,6})");
+
+  /** Returns a name such as {@code lost machine}. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** Returns this scenario for a valid cluster. */
+  public Script script(InputCluster cluster, int fillPercent, long seed) {
+    JsonObject spec = running(cluster.withDefaults(Optional.empty()).map("spec"));
+    Map<String, JsonObject> templates = cluster.validator().templateValues();
+    JsonObject template =
+        templates.getOrDefault(spec.text("templateRef", "name").orElse(""), JsonObject.EMPTY);
+    JsonObject effective = template.overlaidBy(spec.map("overrides")).overlaidBy(spec);
+    ScriptAction action =
+        switch (this) {
+          case UPGRADE -> upgrade(spec, effective.text("image").orElse(""));
+          case DRAIN -> new ScriptAction.Drain(ScriptedNodes.FIRST_POD);
+          case LOST_MACHINE -> new ScriptAction.FailNode(ScriptedNodes.FIRST_POD);
+        };
+    return new Script(
+        cluster.key(),
+        spec,
+        templates,
+        seed,
+        NODES,
+        fillPercent,
+        MIGRATION_SLOWDOWN,
+        Script.Writer.forEachNamespace(effective),
+        LIMIT,
+        List.of(new ScriptEvent(text(), new ScriptEvent.Trigger.At(Duration.ZERO), action)),
+        List.of());
+  }
+
+  /** Removes what would keep the cluster from starting with the rehearsal's data. */
+  private static JsonObject running(JsonObject spec) {
+    JsonObject started = spec.without("paused").without("bootstrap");
+    return spec.get("lifecycle").isEmpty()
+        ? started
+        : started.with("lifecycle", spec.map("lifecycle").without("hibernated"));
+  }
+
+  private static ScriptAction upgrade(JsonObject spec, String image) {
+    String name = image.replaceFirst("@.*", "");
+    Matcher version = PATCH_VERSION.matcher(name);
+    String next =
+        version.matches()
+            ? version.group(1) + (Integer.parseInt(version.group(2)) + 1)
+            : name + "-next";
+    return new ScriptAction.Apply(spec.with("image", JsonValue.of(next)), "upgrades to " + next);
+  }
+}
