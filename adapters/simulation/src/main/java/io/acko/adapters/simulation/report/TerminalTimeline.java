@@ -14,7 +14,7 @@ import java.util.Locale;
 public final class TerminalTimeline {
   private static final Duration GAP = Duration.ofSeconds(30);
   private static final int LEFT = 69;
-  private static final int LEAST_TEXT = 30;
+  private static final int LEAST_TEXT = 40;
   private static final String SERVERS = "%7s %6s  ";
 
   private final PrintWriter out;
