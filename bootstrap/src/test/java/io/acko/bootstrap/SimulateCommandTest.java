@@ -68,7 +68,7 @@ class SimulateCommandTest {
     assertThat(result.code()).isEqualTo(6);
     assertThat(result.out())
         .containsPattern("upgrade +WAITS")
-        .containsPattern("drain +WAITS")
+        .containsPattern("drain +LOSES DATA")
         .containsPattern("lost machine +LOSES DATA +[1-9]\\d* records lost");
   }
 
