@@ -19,9 +19,11 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code acko force-reconcile} against the operator on a simulated cluster. */
+@Tag("full")
 class ForceRetryWaiterTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
