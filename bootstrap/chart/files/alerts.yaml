@@ -94,12 +94,13 @@ spec:
     - name: acko.clusters
       rules:
         - alert: AerospikeCircuitBreakerOpen
-          expr: max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) == 2
+          # Half-open counts too, so that a trial does not resolve the alert.
+          expr: max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) > 0
           for: 5m
           labels: {severity: critical}
           annotations:
             summary: The circuit breaker is open
-            description: 'The operator has stopped retrying {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}. See the CircuitBreakerOpen condition for the cause and the fix.'
+            description: 'The operator cannot apply the spec of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}. See the CircuitBreakerOpen condition for the cause and the fix.'
         - alert: AerospikeReconcileOverdue
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_next_reconcile_timestamp_seconds) > 300
@@ -123,7 +124,7 @@ spec:
           # The cluster size may be unknown while the circuit breaker is open.
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_as_size) == 0 and max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) > 0
-            unless max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) == 2
+            unless max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) > 0
             unless max by (namespace, exported_namespace, name) (
               acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
           for: 10m

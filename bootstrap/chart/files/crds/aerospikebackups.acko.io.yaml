@@ -523,7 +523,8 @@ spec:
                 description: "State of the circuit breaker of this resource."
                 properties:
                   cause:
-                    description: "Why the circuit breaker opened."
+                    description: "Why the circuit breaker is open: the kind of the\
+                      \ last failure."
                     enum:
                     - "ConsecutiveFailures"
                     - "PermanentError"
@@ -535,7 +536,8 @@ spec:
                     type: "integer"
                   failedTrials:
                     description: "Number of failed trials since the circuit breaker\
-                      \ opened. Each one lengthens the wait."
+                      \ opened. After a permanent failure, each one lengthens the\
+                      \ wait."
                     format: "int32"
                     minimum: 0.0
                     type: "integer"

@@ -663,22 +663,23 @@ spec:
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
                     type: "string"
                   maxBackoff:
-                    description: "Maximum retry delay, for example 5m."
+                    description: "Maximum retry delay, for example 5m. It is also\
+                      \ the interval between trial reconciles after transient failures\
+                      \ have opened the circuit breaker."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
                     type: "string"
                   maxOpenDuration:
-                    description: "Maximum time between trial reconciles, for example\
-                      \ 4h."
+                    description: "Maximum time between trial reconciles after a permanent\
+                      \ failure, for example 4h."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
                     type: "string"
                   openDuration:
-                    description: "Time that the circuit breaker stays open before\
-                      \ a trial reconcile, for example 30m. It doubles after each\
-                      \ failed trial."
+                    description: "Time between a permanent failure and the first trial\
+                      \ reconcile, for example 30m. It doubles after each failed trial."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
@@ -5854,7 +5855,8 @@ spec:
                   \ failed reconciles."
                 properties:
                   cause:
-                    description: "Why the circuit breaker opened."
+                    description: "Why the circuit breaker is open: the kind of the\
+                      \ last failure."
                     enum:
                     - "ConsecutiveFailures"
                     - "PermanentError"
@@ -5866,7 +5868,8 @@ spec:
                     type: "integer"
                   failedTrials:
                     description: "Number of failed trials since the circuit breaker\
-                      \ opened. Each one lengthens the wait."
+                      \ opened. After a permanent failure, each one lengthens the\
+                      \ wait."
                     format: "int32"
                     minimum: 0.0
                     type: "integer"
