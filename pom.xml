@@ -49,7 +49,7 @@
     <!-- The profile "coverage" puts its agent here. -->
     <argLine/>
     <!-- The optimizing JIT compiler costs a short-lived JVM more CPU time than it saves. -->
-    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
+    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
     <!-- For tests that share no state and use no real time. Running the classes concurrently in one JVM
          uses every core and compiles the code only once. -->
     <junit.concurrency>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent</junit.concurrency>

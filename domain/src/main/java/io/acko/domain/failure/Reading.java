@@ -27,7 +27,7 @@ public sealed interface Reading<T> {
 
   /** Returns whether the value is known and equals the expected one. */
   default boolean is(T expected) {
-    return known().filter(expected::equals).isPresent();
+    return this instanceof Known<T>(T value) && expected.equals(value);
   }
 
   /** Applies a function whose result may be unknown. An unknown value stays unknown. */
@@ -40,7 +40,10 @@ public sealed interface Reading<T> {
 
   /** Transforms the value if it is known. */
   default <R> Reading<R> map(Function<T, R> mapper) {
-    return flatMap(value -> new Known<>(mapper.apply(value)));
+    return switch (this) {
+      case Known<T>(T value) -> new Known<>(mapper.apply(value));
+      case Unknown<T>(String why) -> new Unknown<>(why);
+    };
   }
 
   /** Prefixes the reason of an unknown value with the given subject. */

@@ -2,7 +2,6 @@ package io.acko.domain.json;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An enum whose constants are written as text, in the Kubernetes API or in a file. Renaming a
@@ -23,6 +22,11 @@ public interface ApiEnum {
 
   /** Returns the constant with this text, if there is one. */
   static <E extends ApiEnum> Optional<E> parse(E[] constants, String text) {
-    return Stream.of(constants).filter(one -> one.text().equals(text)).findFirst();
+    for (E constant : constants) {
+      if (constant.text().equals(text)) {
+        return Optional.of(constant);
+      }
+    }
+    return Optional.empty();
   }
 }

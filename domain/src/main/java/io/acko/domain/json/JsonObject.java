@@ -77,7 +77,7 @@ public final class JsonObject implements JsonValue {
 
   /** Returns whether a value is a scalar with this text. */
   public boolean has(String name, String text) {
-    return text(name).filter(text::equals).isPresent();
+    return text.equals(text(name).orElse(null));
   }
 
   public boolean has(String name) {

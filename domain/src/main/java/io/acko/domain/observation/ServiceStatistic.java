@@ -26,14 +26,15 @@ public enum ServiceStatistic {
   /** The number of sets in a namespace. */
   SETS("");
 
-  private final String keys;
+  @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
+  private final List<String> keys;
 
   ServiceStatistic(String keys) {
-    this.keys = keys;
+    this.keys = keys.isEmpty() ? List.of() : List.of(keys.split(" ", -1));
   }
 
   /** Returns the server's keys. One that starts with a dot exists per file, device or stripe. */
   List<String> keys() {
-    return keys.isEmpty() ? List.of() : List.of(keys.split(" ", -1));
+    return keys;
   }
 }

@@ -32,7 +32,16 @@ public final class InfoCommand<T> {
   public InfoCommand(String text, Function<String, Reading<T>> reader) {
     this.text = text;
     this.reader = reader;
-    this.single = !text.isEmpty() && text.chars().noneMatch(Character::isISOControl);
+    this.single = !text.isEmpty() && !hasControlCharacter(text);
+  }
+
+  private static boolean hasControlCharacter(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      if (Character.isISOControl(text.charAt(at))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the command without a line terminator. */

@@ -3,7 +3,6 @@ package io.acko.domain.aerospike.info;
 import io.acko.domain.aerospike.info.InfoResponse.Unparsable;
 import io.acko.domain.failure.Reading;
 import java.util.Map;
-import java.util.Optional;
 
 /** The responses of a server to one request, looked up by command. */
 public final class InfoResponses {
@@ -25,9 +24,8 @@ public final class InfoResponses {
       return new Unparsable<>(
           "", "was not sent, because it is empty or contains control characters");
     }
-    return Optional.ofNullable(responses.get(command.text()))
-        .map(command::read)
-        .orElseGet(() -> new Unparsable<>("", missingReason));
+    String raw = responses.get(command.text());
+    return raw == null ? new Unparsable<>("", missingReason) : command.read(raw);
   }
 
   /** Returns the value for a command, or a reason that starts with the command's text. */

@@ -13,9 +13,9 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.status.HibernationState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -69,7 +69,11 @@ public record RackStatefulSet(
   }
 
   private static List<String> named(String set, int count) {
-    return IntStream.range(0, count).mapToObj(ordinal -> set + "-" + ordinal).toList();
+    List<String> pods = new ArrayList<>();
+    for (int ordinal = 0; ordinal < count; ordinal++) {
+      pods.add(set + "-" + ordinal);
+    }
+    return List.copyOf(pods);
   }
 
   /** Returns the number of pods including hibernated ones, whose PVCs are still in use. */

@@ -4,9 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** A fault-free run that runs with faults are compared with. */
 record BaselineRun(SimulationResult outcome) {
+  /** Coprime with the three faults per write, so that a sample has each of them. */
+  private static final int SAMPLE_STEP = 5;
+
+  /** Returns the runs of a sweep for the full tier. The nightly tier runs all. */
+  static List<Scenario> sample(List<Scenario> all) {
+    return IntStream.range(0, all.size())
+        .filter(at -> at % SAMPLE_STEP == 0)
+        .mapToObj(all::get)
+        .toList();
+  }
 
   static BaselineRun of(Scenario scenario) {
     return new BaselineRun(Simulation.run(scenario));

@@ -16,47 +16,69 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Crashes the operator, or drops the response, at every write of every type of change. */
-@Tag("full")
 class CrashDuringChangeTest {
   private static final long SEED = 1;
 
+  /** The profiles that make one change. */
+  static Set<Profile> changes() {
+    return EnumSet.complementOf(
+        EnumSet.of(
+            Profile.BASIC,
+            Profile.SWARM,
+            Profile.SHORT,
+            Profile.CHAOS,
+            Profile.SPEC_FUZZ,
+            Profile.REVERTS,
+            Profile.MISTAKES,
+            Profile.DURABILITY,
+            Profile.DELETES,
+            Profile.BACKUPS,
+            Profile.ROUTINE));
+  }
+
   @ParameterizedTest
-  @EnumSource(
-      value = Profile.class,
-      names = {
-        "BASIC",
-        "SWARM",
-        "SHORT",
-        "CHAOS",
-        "SPEC_FUZZ",
-        "REVERTS",
-        "MISTAKES",
-        "DURABILITY",
-        "DELETES",
-        "BACKUPS",
-        "ROUTINE"
-      },
-      mode = EnumSource.Mode.EXCLUDE)
+  @MethodSource("changes")
+  @Tag("full")
+  void survivesCrashOrLostResponseAtSampledWrites(Profile change) {
+    sweep(change, BaselineRun::sample);
+  }
+
+  @ParameterizedTest
+  @MethodSource("changes")
+  @Tag("nightly")
   void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
+    sweep(change, UnaryOperator.identity());
+  }
+
+  /** Runs the selected faults of all writes, and every fault within a request to the servers. */
+  private static void sweep(Profile change, UnaryOperator<List<Scenario>> select) {
     long began = System.nanoTime();
     Count count = new Count();
     BaselineRun undisturbed = BaselineRun.of(count.counting(Scenario.change(SEED, change)));
-    List<Scenario> all =
+    List<Scenario> atWrites =
         Stream.of(
                 count.begun.map(at -> crash(change, at, CrashPoint.BEFORE)),
                 count.begun.map(at -> crash(change, at, CrashPoint.AFTER)),
-                count.calls.map(at -> Scenario.change(SEED, change).withLostResponse(at)),
+                count.calls.map(at -> Scenario.change(SEED, change).withLostResponse(at)))
+            .flatMap(one -> one)
+            .toList();
+    List<Scenario> all =
+        Stream.of(
+                select.apply(atWrites).stream(),
                 count.requests.map(at -> Scenario.change(SEED, change).with(loseResponse(at))),
                 count
                     .requests
@@ -69,7 +91,7 @@ class CrashDuringChangeTest {
     System.out.printf(
         "crash plan %s: %s, %d runs in %.1f s%n",
         change.text(), count, all.size(), (System.nanoTime() - began) / 1e9);
-    assertThat(all).hasSizeGreaterThan(8);
+    assertThat(atWrites).hasSizeGreaterThan(8);
   }
 
   private static Scenario crash(Profile change, long write, CrashPoint moment) {

@@ -7,23 +7,36 @@ import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Crashes the operator, or drops the response, at every write of the basic workload. */
-@Tag("full")
 class CrashPlanTest {
 
   @Test
+  @Tag("full")
+  @Tag("B080")
+  void survivesCrashOrLostResponseAtSampledWrites() {
+    sweep(BaselineRun::sample);
+  }
+
+  @Test
+  @Tag("nightly")
   @Tag("B080")
   void survivesCrashOrLostResponseAtEveryWrite() {
+    sweep(UnaryOperator.identity());
+  }
+
+  private static void sweep(UnaryOperator<List<Scenario>> select) {
     long began = System.nanoTime();
     BaselineRun undisturbed = BaselineRun.of(Scenario.basic());
     long writes = undisturbed.outcome().writes();
     List<Scenario> all =
-        LongStream.rangeClosed(1, writes).boxed().flatMap(CrashPlanTest::threeWays).toList();
+        select.apply(
+            LongStream.rangeClosed(1, writes).boxed().flatMap(CrashPlanTest::threeWays).toList());
 
     undisturbed.requireSameOutcome(all);
 
@@ -34,6 +47,7 @@ class CrashPlanTest {
   }
 
   @Test
+  @Tag("full")
   void aFaultThatNeverFiresDoesNotPass() {
     assertThatThrownBy(
             () ->
@@ -43,6 +57,7 @@ class CrashPlanTest {
   }
 
   @Test
+  @Tag("full")
   void detectsExcessWrites() {
     BaselineRun account = BaselineRun.of(Scenario.basic());
 

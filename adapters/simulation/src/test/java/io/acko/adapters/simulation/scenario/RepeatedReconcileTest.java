@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
@@ -41,6 +42,9 @@ class RepeatedReconcileTest {
 
   private record WriteCounts(int writesOfFirst, List<String> writesOfSecond) {}
 
+  /** Ends a run, whose remainder this test does not look at. */
+  private static final class Stopped extends RuntimeException {}
+
   @ParameterizedTest
   @EnumSource(
       value = Profile.class,
@@ -59,9 +63,14 @@ class RepeatedReconcileTest {
     SetupHook holding =
         env ->
             env.engine()
-                .after(FIRST.plus(APART.multipliedBy(state)), () -> found.add(reconcileTwice(env)));
+                .after(
+                    FIRST.plus(APART.multipliedBy(state)),
+                    () -> {
+                      found.add(reconcileTwice(env));
+                      throw new Stopped();
+                    });
     Scenario scenario = profile == Profile.BASIC ? Scenario.basic() : Scenario.change(1, profile);
-    Simulation.run(scenario.with(holding));
+    assertThatThrownBy(() -> Simulation.run(scenario.with(holding))).isInstanceOf(Stopped.class);
     return found.getFirst();
   }
 
