@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.acko</groupId>
   <artifactId>acko</artifactId>
@@ -7,17 +7,32 @@
   <packaging>pom</packaging>
   <name>acko</name>
   <description>A Kubernetes operator for Aerospike Community Edition with a pure core</description>
+  <url>${repository.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The acko contributors</name>
+      <url>${repository.url}/graphs/contributors</url>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${repository.url}.git</connection>
+    <developerConnection>scm:git:${repository.url}.git</developerConnection>
+    <url>${repository.url}</url>
+    <tag>v${project.version}</tag>
+  </scm>
 
   <modules>
     <module>domain</module>
     <module>application</module>
     <module>adapters</module>
     <module>bootstrap</module>
+    <module>bootstrap/bom</module>
     <module>architecture-tests</module>
   </modules>
 
@@ -35,6 +50,12 @@
     <packages.skip>${full.skip}</packages.skip>
     <cyclonedx.skip>${packages.skip}</cyclonedx.skip>
     <assembly.skipAssembly>${packages.skip}</assembly.skipAssembly>
+    <!-- The workflow passes the real repository. .ci/release refuses to publish this placeholder. -->
+    <repository.url>https://github.com/OWNER/REPO</repository.url>
+    <!-- When the libraries are written to a Maven repository in this directory, and when they get sources and Javadoc. -->
+    <libraries.directory>${maven.multiModuleProjectDirectory}/target/libraries</libraries.directory>
+    <libraries.phase>none</libraries.phase>
+    <javadoc.phase>none</javadoc.phase>
     <!-- The compiler option that turns Error Prone on, or one that changes nothing. -->
     <errorprone.option>-Werror</errorprone.option>
     <!-- The number of JVMs in a module whose control-plane tests mostly wait. Each has its own control plane. -->
@@ -402,6 +423,88 @@
           <version>3.11.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <id>libraries</id>
+              <phase>${javadoc.phase}</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <quiet>true</quiet>
+            <notimestamp>true</notimestamp>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <top><![CDATA[Only the types marked <code>@PublicApi</code> are supported. <a href="${repository.url}/blob/v${project.version}/bootstrap/docs/reference/java-api.md">See the list.</a>]]></top>
+            <additionalJOptions>
+              <option>-J-XX:+UseSerialGC</option>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+            </additionalJOptions>
+            <!-- The fonts would add 4 MB to each jar. -->
+            <additionalOptions>--no-fonts</additionalOptions>
+          </configuration>
+          <executions>
+            <execution>
+              <id>libraries</id>
+              <phase>${javadoc.phase}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- Writes the POM that is published: no parent and no test dependencies. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <!-- Later versions need Maven 3.9. -->
+          <version>1.8.0</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <!-- Our dependencyManagement does not apply to users, so the POM lists the tested version of each indirect dependency. -->
+            <flattenDependencyMode>all</flattenDependencyMode>
+            <updatePomFile>true</updatePomFile>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <pomElements>
+              <profiles>remove</profiles>
+            </pomElements>
+          </configuration>
+          <executions>
+            <execution>
+              <id>libraries</id>
+              <phase>${libraries.phase}</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+          <executions>
+            <execution>
+              <!-- Runs before a module attaches its test jar, which is not published. -->
+              <id>libraries</id>
+              <phase>${libraries.phase}</phase>
+              <goals>
+                <goal>deploy</goal>
+              </goals>
+              <configuration>
+                <altDeploymentRepository>libraries::file://${libraries.directory}</altDeploymentRepository>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.12.0</version>
@@ -433,6 +536,23 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.outputDirectory}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Files of an earlier build would be published too. -->
+            <id>remove-old-libraries</id>
+            <inherited>false</inherited>
+            <phase>${libraries.phase}</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${libraries.directory}</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -471,7 +591,7 @@
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
                 <requirePluginVersions>
-                  <unCheckedPluginList>org.apache.maven.plugins:maven-clean-plugin,org.apache.maven.plugins:maven-install-plugin,org.apache.maven.plugins:maven-deploy-plugin,org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
+                  <unCheckedPluginList>org.apache.maven.plugins:maven-clean-plugin,org.apache.maven.plugins:maven-install-plugin,org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
                 </requirePluginVersions>
                 <requireProperty>
                   <property>project.build.outputTimestamp</property>
@@ -517,6 +637,7 @@
       <properties>
         <test.excludedTags>nightly</test.excludedTags>
         <full.skip>false</full.skip>
+        <libraries.phase>package</libraries.phase>
         <errorprone.option>${errorprone.plugin}</errorprone.option>
         <toolchain.useJdk>Never</toolchain.useJdk>
         <compiler.fork>true</compiler.fork>
@@ -531,8 +652,10 @@
       <properties>
         <test.excludedTags/>
         <full.skip>false</full.skip>
+        <libraries.phase>package</libraries.phase>
         <property.seed>random</property.seed>
         <nightly.skip>false</nightly.skip>
+        <javadoc.phase>prepare-package</javadoc.phase>
         <errorprone.option>${errorprone.plugin}</errorprone.option>
         <toolchain.useJdk>Never</toolchain.useJdk>
         <compiler.fork>true</compiler.fork>
@@ -540,6 +663,40 @@
         <control-plane.forks>4</control-plane.forks>
         <concurrent.jit>${optimizing.jit}</concurrent.jit>
       </properties>
+    </profile>
+    <profile>
+      <!-- Writes the libraries as they are published, with sources and Javadoc, to target/libraries. -->
+      <id>libraries</id>
+      <properties>
+        <libraries.phase>package</libraries.phase>
+        <javadoc.phase>prepare-package</javadoc.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A module with main classes is a library, unless it sets both phases to "none". -->
+      <id>main-classes</id>
+      <activation>
+        <file>
+          <exists>src/main/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Records which branches of domain and application the tests of all modules reach. -->

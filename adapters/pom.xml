@@ -12,6 +12,7 @@
   <description>What plugs into the ports</description>
 
   <modules>
+    <module>contracts</module>
     <module>crd</module>
     <module>kubernetes</module>
     <module>aerospike</module>

@@ -23,9 +23,8 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
-      <artifactId>acko-application</artifactId>
+      <artifactId>acko-port-contracts</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -116,6 +116,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-bom</artifactId>
+      <version>${project.version}</version>
+      <!-- Builds the BOM before LibrariesIT reads it. -->
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -203,6 +211,7 @@
           <includeLicenseText>false</includeLicenseText>
           <!-- A random serial number would make two builds of one commit differ. -->
           <includeBomSerialNumber>false</includeBomSerialNumber>
+          <skipAttach>true</skipAttach>
         </configuration>
         <executions>
           <execution>
@@ -224,7 +233,6 @@
             <configuration>
               <includeProvidedScope>false</includeProvidedScope>
               <outputDirectory>${project.build.directory}/image-sbom</outputDirectory>
-              <skipAttach>true</skipAttach>
             </configuration>
           </execution>
         </executions>

@@ -67,11 +67,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Build the image for amd64 and arm64
+      - name: Build the libraries, and the image for amd64 and arm64
         run: |
           base=$(sed -n 's|.*<image.base>\(.*\)</image.base>|\1|p' bootstrap/pom.xml)
           base=$base@$(docker buildx imagetools inspect "$base" --format '{{json .Manifest}}' | jq -er .digest)
-          mvn -pl bootstrap -am -Prelease -DskipTests package -Dimage.base="$base"
+          mvn -pl bootstrap -am -Prelease,libraries -DskipTests package -Dimage.base="$base" \
+            -Drepository.url="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           echo "$base" >bootstrap/target/release/base-image
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -85,6 +86,13 @@ jobs:
         with:
           name: jars
           path: bootstrap/target/acko-*.tar.gz
+          if-no-files-found: error
+          retention-days: 7
+          overwrite: true
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: libraries
+          path: target/libraries/
           if-no-files-found: error
           retention-days: 7
           overwrite: true

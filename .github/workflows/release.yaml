@@ -80,3 +80,27 @@ jobs:
           - [Install or upgrade the operator]($FILES/bootstrap/docs/guide/install.md)
           - [Install the CLI]($FILES/bootstrap/docs/guide/cli.md)
           - [Verify the signatures]($FILES/bootstrap/docs/development/releasing.md#verify-a-release)"
+
+  # Comes last, because a published library can be neither replaced nor deleted. It runs no Maven plugin either.
+  libraries:
+    name: Publish the libraries
+    needs: publish
+    if: vars.MAVEN_PORTAL_URL != ''
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: maven-central
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: libraries
+          path: target/libraries
+      - name: Sign and upload
+        env:
+          MAVEN_PORTAL_URL: ${{ vars.MAVEN_PORTAL_URL }}
+          MAVEN_PORTAL_TOKEN: ${{ secrets.MAVEN_PORTAL_TOKEN }}
+          MAVEN_GPG_KEY: ${{ secrets.MAVEN_GPG_KEY }}
+          MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
+        run: .ci/release publish-libraries "$MAVEN_PORTAL_URL" target/libraries

@@ -35,9 +35,8 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
-      <artifactId>acko-application</artifactId>
+      <artifactId>acko-port-contracts</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <!-- Simulated Aerospike nodes. Test scope, because adapters do not depend on each other. -->

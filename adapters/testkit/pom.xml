@@ -10,6 +10,12 @@
   <name>acko adapter testkit</name>
   <description>Test fixtures: a real control plane, a fake API server, a kubelet and Aerospike servers on sockets, and the benchmark</description>
 
+  <properties>
+    <!-- Not published. -->
+    <libraries.phase>none</libraries.phase>
+    <javadoc.phase>none</javadoc.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>
@@ -61,9 +67,8 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
-      <artifactId>acko-application</artifactId>
+      <artifactId>acko-port-contracts</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

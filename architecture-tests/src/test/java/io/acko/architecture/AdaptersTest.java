@@ -262,10 +262,11 @@ class AdaptersTest {
   }
 
   @Test
-  void testKitIsOnlyATestDependency() {
+  void testKitAndContractsAreOnlyTestDependencies() {
     Pattern outsideTests =
         Pattern.compile(
-            "acko-adapter-testkit(?:(?!<scope>test</scope>).)*?</dependency>", Pattern.DOTALL);
+            "acko-(?:adapter-testkit|port-contracts)(?:(?!<scope>test</scope>).)*?</dependency>",
+            Pattern.DOTALL);
     for (BuildModule module : BuildModule.values()) {
       assertThat(BuildModule.read(module.pom()))
           .as(module.name())

@@ -34,6 +34,9 @@ enum BuildModule {
   /** The test kit is not production code, so the rules do not apply to it. */
   static final Path TEST_KIT = ROOT.resolve("adapters/testkit");
 
+  /** The port contracts are published, but they are tests too. */
+  static final Path CONTRACTS = ROOT.resolve("adapters/contracts");
+
   private final String path;
 
   BuildModule(String path) {

@@ -41,7 +41,12 @@ final class Bytecode {
     directories.add(BuildModule.ROOT.resolve("architecture-tests/target/test-classes"));
     directories.add(BuildModule.TEST_KIT.resolve("target/test-classes"));
     directories.add(BuildModule.TEST_KIT.resolve("target/classes"));
+    directories.add(BuildModule.CONTRACTS.resolve("target/classes"));
     return new ClassFileImporter().importPaths(directories);
+  }
+
+  static JavaClasses contracts() {
+    return new ClassFileImporter().importPath(BuildModule.CONTRACTS.resolve("target/classes"));
   }
 
   static JavaClasses planted(String world) {

@@ -86,6 +86,7 @@ class CompletenessTest {
           poms.filter(pom -> !BuildModule.read(pom).contains("<packaging>pom</packaging>"))
               .filter(pom -> !pom.getParent().endsWith("architecture-tests"))
               .filter(pom -> !pom.startsWith(BuildModule.TEST_KIT))
+              .filter(pom -> !pom.startsWith(BuildModule.CONTRACTS))
               .sorted()
               .toList();
       assertThat(modules)

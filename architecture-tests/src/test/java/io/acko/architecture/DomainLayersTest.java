@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class DomainLayersTest {
   private static final List<String> LAYERS =
       List.of(
+          "api",
           "json",
           "failure",
           "breaker",

@@ -48,7 +48,9 @@ class DomainTypesTest {
   }
 
   private static Optional<String> fault(JavaClass type) {
-    if (type.getModifiers().contains(JavaModifier.SYNTHETIC) || type.isAnonymousClass()) {
+    if (type.getModifiers().contains(JavaModifier.SYNTHETIC)
+        || type.isAnonymousClass()
+        || type.isAnnotation()) {
       return Optional.empty();
     }
     for (JavaField field : type.getFields()) {

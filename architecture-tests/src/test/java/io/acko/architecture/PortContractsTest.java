@@ -69,7 +69,7 @@ class PortContractsTest {
                 test ->
                     test.name().equals(contract)
                         && !test.concrete()
-                        && test.file().startsWith("application/"));
+                        && test.file().startsWith("adapters/contracts/"));
     List<TestClass> runs =
         descendants(contract, tests).stream().filter(TestClass::concrete).toList();
     return there
@@ -106,7 +106,7 @@ class PortContractsTest {
 
   @Test
   void detectsContractWithOneAdapterOnly() {
-    TestClass contract = new TestClass("application/a", "ProbeContract", "", false);
+    TestClass contract = new TestClass("adapters/contracts/a", "ProbeContract", "", false);
     TestClass real = new TestClass("adapters/aerospike/a", "InfoProbeTest", "ProbeContract", true);
     TestClass between =
         new TestClass("adapters/simulation/a", "WorldContract", "ProbeContract", false);

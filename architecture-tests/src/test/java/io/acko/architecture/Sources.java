@@ -54,8 +54,20 @@ record Sources(List<Source> all) {
         files(
             Stream.concat(
                 Arrays.stream(BuildModule.values()).map(BuildModule::testSources),
-                Stream.of(BuildModule.TEST_KIT.resolve("src/test/java")))),
+                Stream.of(
+                    BuildModule.TEST_KIT.resolve("src/test/java"),
+                    BuildModule.CONTRACTS.resolve("src/main/java")))),
         false);
+  }
+
+  /** The main sources that contain a text, parsed only. */
+  static Sources containing(String text) {
+    List<Path> paths =
+        BuildModule.projectFiles().stream()
+            .filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
+            .filter(file -> BuildModule.read(file).contains(text))
+            .toList();
+    return read(files(paths), false);
   }
 
   /** The production sources of every module, with the types of all expressions. */
@@ -88,9 +100,12 @@ record Sources(List<Source> all) {
   }
 
   private static List<? extends JavaFileObject> files(Stream<Path> directories) {
+    return files(
+        directories.flatMap(directory -> BuildModule.files(directory, ".java").stream()).toList());
+  }
+
+  private static List<? extends JavaFileObject> files(List<Path> paths) {
     StandardJavaFileManager manager = COMPILER.getStandardFileManager(null, null, null);
-    List<Path> paths =
-        directories.flatMap(directory -> BuildModule.files(directory, ".java").stream()).toList();
     List<JavaFileObject> files = new ArrayList<>();
     manager.getJavaFileObjectsFromPaths(paths).forEach(files::add);
     return files;

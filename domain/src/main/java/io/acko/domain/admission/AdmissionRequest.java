@@ -1,6 +1,7 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param templates the result of each template lookup, by name; a missing key was not looked up
  * @param cronError why the {@link #cronExpression} is invalid, as reported by the cron parser
  */
+@PublicApi(only = {"creation", "update"})
 public record AdmissionRequest(
     AdmissionOperation operation,
     ValidatedResourceKind kind,
@@ -39,6 +41,31 @@ public record AdmissionRequest(
       Optional<JsonObject> before,
       JsonObject after) {
     return new AdmissionRequest(operation, kind, before, after, Map.of(), Optional.empty());
+  }
+
+  /**
+   * Creates the request for a new AerospikeCluster without a template.
+   *
+   * @param spec the {@code spec} as maps, lists, strings, numbers and booleans, as a YAML parser
+   *     returns it
+   */
+  public static AdmissionRequest creation(Map<String, ?> spec) {
+    return of(
+        AdmissionOperation.CREATE, ValidatedResourceKind.CLUSTER, Optional.empty(), cluster(spec));
+  }
+
+  /** Creates the request to change the spec of an AerospikeCluster. See {@link #creation}. */
+  public static AdmissionRequest update(Map<String, ?> before, Map<String, ?> after) {
+    return of(
+        AdmissionOperation.UPDATE,
+        ValidatedResourceKind.CLUSTER,
+        Optional.of(cluster(before)),
+        cluster(after));
+  }
+
+  private static JsonObject cluster(Map<String, ?> spec) {
+    Map<String, String> metadata = Map.of("name", "example", "namespace", "default");
+    return JsonValue.from(Map.of("metadata", metadata, "spec", spec)).asMap();
   }
 
   /** Creates the request for the scale subresource, which carries only the new size. */

@@ -1,10 +1,12 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 
 /** Whether a change is admitted. Findings are ordered by rule, then by position in the document. */
+@PublicApi
 public sealed interface AdmissionResult {
 
   /** Returns the warnings, which are reported whether or not the change is admitted. */

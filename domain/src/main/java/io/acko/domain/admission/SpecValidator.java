@@ -3,6 +3,7 @@ package io.acko.domain.admission;
 import io.acko.domain.admission.rules.RuleCatalog;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.admission.rules.ValidationInput;
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * Validates an admission request against all rules. It is a pure function that accepts any
  * document.
  */
+@PublicApi
 public final class SpecValidator {
   private static final ReadResult<JsonObject> NO_TEMPLATE = new ReadResult.NotFound<>();
 

@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.JsonDigest;
 import java.time.Duration;
 
@@ -9,6 +10,7 @@ import java.time.Duration;
  * <p>Jitter spreads out clusters that failed together. It is derived from a seed and the failure
  * count, so a reconcile stays a pure function and a restarted operator computes the same delay.
  */
+@PublicApi
 public record Backoff(Duration initial, Duration cap) {
 
   /** The maximum jitter in either direction, as a fraction of the delay. */

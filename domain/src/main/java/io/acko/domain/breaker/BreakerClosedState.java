@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  * @param reportedReasons the failure reasons already reported since the last success
  * @param message the message of the last failure; empty without failures
  */
+@PublicApi(only = {"failures", "nextAttempt"})
 public record BreakerClosedState(
     int failures,
     Optional<Instant> nextAttempt,

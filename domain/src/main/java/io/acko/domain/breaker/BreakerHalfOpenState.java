@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
@@ -8,6 +9,7 @@ import java.time.Instant;
  *
  * @param opened the open state that the trial ends or extends
  */
+@PublicApi(only = "opened")
 public record BreakerHalfOpenState(BreakerOpenState opened) implements CircuitBreakerState {
 
   @Override

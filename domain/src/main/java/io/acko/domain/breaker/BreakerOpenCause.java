@@ -1,9 +1,11 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.ApiEnum;
 
 /** Why a circuit breaker opened. It is the reason of the {@code CircuitBreakerOpen} condition. */
+@PublicApi
 public enum BreakerOpenCause implements ApiEnum {
   PERMANENT_ERROR,
   CONSECUTIVE_FAILURES;

@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.time.Instant;
  * @param failures the number of consecutive failures
  * @param failedTrials the number of failed trials since opening; each doubles the delay
  */
+@PublicApi(only = {"cause", "reason", "message", "since", "nextTrial", "failures"})
 public record BreakerOpenState(
     BreakerOpenCause cause,
     FailureReason reason,

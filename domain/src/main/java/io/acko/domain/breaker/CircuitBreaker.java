@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonDigest;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param input the input that failed; {@link ReconcileInputHash#NONE} without failures
  * @param openCount how often the breaker has opened; used to deduplicate its events
  */
+@PublicApi(only = {"NEW", "permit", "succeeded", "failed", "state", "opening"})
 public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input, int openCount) {
 
   /** The breaker of a cluster that has never been reconciled. */

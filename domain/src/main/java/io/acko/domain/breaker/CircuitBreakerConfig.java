@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import java.time.Duration;
 
 /**
@@ -10,6 +11,7 @@ import java.time.Duration;
  * @param openDuration the delay before the first trial
  * @param maxOpenDuration the longest delay between trials; each failed trial doubles the delay
  */
+@PublicApi
 public record CircuitBreakerConfig(
     int threshold, Backoff backoff, Duration openDuration, Duration maxOpenDuration) {
 

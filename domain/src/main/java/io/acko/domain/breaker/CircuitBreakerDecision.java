@@ -1,8 +1,10 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import java.time.Instant;
 
 /** The circuit breaker's decision on whether a reconcile may apply the spec. */
+@PublicApi
 public sealed interface CircuitBreakerDecision {
 
   /** Returns the transition that the decision caused. */

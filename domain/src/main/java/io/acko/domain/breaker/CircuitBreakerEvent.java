@@ -1,10 +1,12 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import java.time.Instant;
 
 /** A circuit breaker transition that is reported once as a Kubernetes Event. */
+@PublicApi
 public sealed interface CircuitBreakerEvent {
 
   /** The first transient failure with this reason since the last success. */

@@ -1,9 +1,11 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
 /** The state of a circuit breaker. Each implementation defines its own transitions. */
+@PublicApi(only = "failures")
 public sealed interface CircuitBreakerState
     permits BreakerClosedState, BreakerOpenState, BreakerHalfOpenState {
 

@@ -1,8 +1,10 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import java.util.List;
 
 /** The next state of a circuit breaker and the events to report. */
+@PublicApi(only = {"next", "events"})
 public record CircuitBreakerTransition(CircuitBreaker next, List<CircuitBreakerEvent> events) {
   public CircuitBreakerTransition {
     events = List.copyOf(events);

@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import java.util.List;
 
 /**
@@ -7,6 +8,7 @@ import java.util.List;
  *
  * <p>The operator removes it after handling it, so the same command works again.
  */
+@PublicApi
 public record ForceRetryAnnotation(String annotation, String value) {
 
   /** The preferred annotation key. */

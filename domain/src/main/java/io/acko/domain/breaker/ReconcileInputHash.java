@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.JsonDigest;
 
 /**
@@ -9,6 +10,7 @@ import io.acko.domain.json.JsonDigest;
  * <p>It excludes the resourceVersion and everything that the operator writes. Otherwise the status
  * write that reports an open breaker would close it.
  */
+@PublicApi(only = "of")
 public record ReconcileInputHash(String text) {
 
   /** No input has failed. */

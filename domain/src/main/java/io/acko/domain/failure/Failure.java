@@ -1,11 +1,13 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.PublicApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The cause of a failed reconcile. */
+@PublicApi
 public sealed interface Failure {
 
   FailureReason reason();

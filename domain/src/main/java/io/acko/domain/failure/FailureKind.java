@@ -1,10 +1,13 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.PublicApi;
+
 /**
  * Whether a failure can resolve without a change of the input.
  *
  * <p>Repetition never changes the kind: ten timeouts are still transient.
  */
+@PublicApi
 public enum FailureKind {
   /** Caused by the desired state alone, so only a change of the input resolves it. */
   PERMANENT,

@@ -1,8 +1,10 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
 
 /** Why a reconcile failed, as shown in conditions, events and metrics. */
+@PublicApi
 public enum FailureReason implements ApiEnum {
   INVALID_SPEC("InvalidSpec", FailureKind.PERMANENT),
   REJECTED_BY_API_SERVER("RejectedByAPIServer", FailureKind.PERMANENT),

@@ -1,6 +1,9 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.PublicApi;
+
 /** The effect of a {@link ValidationFinding} on admission and on a reconcile. */
+@PublicApi
 public enum Severity {
   /** Admission denies the change; a reconcile fails permanently. */
   ERROR,

@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.PublicApi;
 import java.util.List;
 
 /**
@@ -11,6 +12,7 @@ import java.util.List;
  * @param message what is wrong, with the value
  * @param fix one sentence that says what to write instead
  */
+@PublicApi(only = {"rule", "severity", "path", "value", "message", "fix", "text"})
 public record ValidationFinding(
     String rule, Severity severity, String path, String value, String message, String fix) {
 

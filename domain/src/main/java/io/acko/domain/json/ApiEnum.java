@@ -1,5 +1,6 @@
 package io.acko.domain.json;
 
+import io.acko.domain.api.PublicApi;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
  * An enum whose constants are written as text, in the Kubernetes API or in a file. Renaming a
  * constant changes its default text.
  */
+@PublicApi(only = "text")
 public interface ApiEnum {
   /** Returns the name of the constant. */
   String name();

@@ -1,8 +1,11 @@
 package io.acko.domain.json;
 
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** An immutable JSON value. */
 public sealed interface JsonValue
@@ -50,6 +53,32 @@ public sealed interface JsonValue
       case JsonArray list -> list.items().isEmpty();
       case JsonNull _ -> true;
       case JsonString _, JsonNumber _, JsonBoolean _ -> false;
+    };
+  }
+
+  /**
+   * Converts nested maps, lists, strings, numbers and booleans.
+   *
+   * @throws IllegalArgumentException if a value has another type
+   */
+  static JsonValue from(@Nullable Object value) {
+    return switch (value) {
+      case null -> JsonNull.NULL;
+      case String text -> of(text);
+      case Boolean flag -> of(flag);
+      case Number number -> new JsonNumber(new BigDecimal(number.toString()));
+      case List<?> items -> JsonArray.of(items.stream().map(JsonValue::from).toList());
+      case Map<?, ?> entries -> {
+        JsonObjectBuilder object = JsonObject.build();
+        entries.forEach((name, entry) -> object.put(String.valueOf(name), from(entry)));
+        yield object.build();
+      }
+      default ->
+          throw new IllegalArgumentException(
+              value
+                  + " is a "
+                  + value.getClass().getName()
+                  + "; use a map, list, string, number or boolean");
     };
   }
 

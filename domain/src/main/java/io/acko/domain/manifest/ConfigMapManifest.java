@@ -20,7 +20,7 @@ public final class ConfigMapManifest {
    *
    * @param conf the text of {@code aerospike.conf}
    * @param mark the rack's marker, if it needs the volume script
-   * @param statusBackup the annotations from {@link StatusBackup#annotations}
+   * @param statusBackup the annotations from {@code StatusBackup.annotations}
    * @param startupFiles the entries that let a pod start without the operator
    */
   public static Manifest of(

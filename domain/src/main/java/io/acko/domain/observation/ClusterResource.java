@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * @param template the resolution of {@code spec.templateRef}
  * @param defaults see {@link RecordedDefaults}
  */
+@PublicApi(only = {"key", "uid", "generation", "annotations"})
 public record ClusterResource(
     ClusterKey key,
     Uid uid,

@@ -1,5 +1,7 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.PublicApi;
+
 /**
  * A Kubernetes Event to record on the cluster resource.
  *
@@ -7,6 +9,7 @@ package io.acko.domain.plan;
  * @param dedupKey the deduplication key. It determines the name of the Event, so the API server
  *     drops a repetition with the same key.
  */
+@PublicApi
 public record ClusterEvent(Severity severity, String reason, String message, String dedupKey) {
 
   /** The type of a Kubernetes Event. */

@@ -1,6 +1,9 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.PublicApi;
+
 /** The namespace and name of an AerospikeCluster. */
+@PublicApi
 public record ClusterKey(String namespace, String name) implements Comparable<ClusterKey> {
   @Override
   public int compareTo(ClusterKey other) {

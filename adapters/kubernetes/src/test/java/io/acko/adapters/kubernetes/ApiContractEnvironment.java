@@ -2,6 +2,8 @@ package io.acko.adapters.kubernetes;
 
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.RecordedEvent;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.StatusMapping;
@@ -14,8 +16,6 @@ import io.acko.adapters.kubernetes.read.PodMapper;
 import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.ContractEnvironment.RecordedEvent;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesClients;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
@@ -20,7 +21,6 @@ import io.acko.adapters.kubernetes.write.KubernetesResourceWriter;
 import io.acko.adapters.kubernetes.write.KubernetesStatusWriter;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;

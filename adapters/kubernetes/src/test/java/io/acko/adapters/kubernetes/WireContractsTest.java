@@ -1,5 +1,14 @@
 package io.acko.adapters.kubernetes;
 
+import io.acko.adapters.contracts.ClusterEditorContract;
+import io.acko.adapters.contracts.ClusterReaderContract;
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.EventRecorderContract;
+import io.acko.adapters.contracts.ForceRetryRequesterContract;
+import io.acko.adapters.contracts.RecordedEvent;
+import io.acko.adapters.contracts.ResourceWriterContract;
+import io.acko.adapters.contracts.StatusWriterContract;
+import io.acko.adapters.contracts.UnwatchedResourceReaderContract;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.read.KubernetesClusterReader;
@@ -19,24 +28,19 @@ import io.acko.adapters.testkit.apiclient.QueuedExecutor;
 import io.acko.adapters.testkit.apiclient.SimulatedHttp;
 import io.acko.adapters.testkit.apiserver.ApiRequestHandler;
 import io.acko.adapters.testkit.apiserver.WatchStreams;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterEditor;
-import io.acko.application.port.kubernetes.ClusterEditorContract;
 import io.acko.application.port.kubernetes.ClusterReader;
-import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.application.port.kubernetes.EventRecorderContract;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
-import io.acko.application.port.kubernetes.ForceRetryRequesterContract;
 import io.acko.application.port.kubernetes.ResourceWriter;
-import io.acko.application.port.kubernetes.ResourceWriterContract;
 import io.acko.application.port.kubernetes.StatusWriter;
-import io.acko.application.port.kubernetes.StatusWriterContract;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
-import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
@@ -163,8 +167,13 @@ class WireContractsTest {
     @AutoClose private final ApiContractEnvironment environment = simulated();
 
     @Override
-    protected ContractEnvironment environment() {
-      return environment;
+    protected ClusterResource createCluster() {
+      return environment.createCluster();
+    }
+
+    @Override
+    protected List<RecordedEvent> events(ClusterKey cluster) {
+      return environment.events(cluster);
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.acko.domain.spec.Uid;
 public interface JobRepository {
 
   /**
-   * Reads a Job, then the pods with the owner's {@link BackupJob#OWNER_UID_LABEL}. It uses no
+   * Reads a Job, then the pods with the owner's {@code BackupJob.OWNER_UID_LABEL}. It uses no
    * cache, because the absence of both permits the next Job.
    */
   Reading<ObservedJob> read(String namespace, String name, Uid owner);

@@ -1,5 +1,6 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Receives the result of each reconcile, for logs, metrics and traces. */
+@PublicApi
 public interface ReconcileListener {
 
   /** Called after each reconcile. Must not throw. */
@@ -29,6 +31,7 @@ public interface ReconcileListener {
    * @param earlyEndReason why the reconcile ended early, or an empty string
    * @param calls the port calls, in order
    */
+  @PublicApi(only = {"key", "took", "earlyEndReason", "isInternalError"})
   record ReconcileReport(
       ClusterKey key,
       Optional<ReconcileDecision> decision,

@@ -1,7 +1,7 @@
 package io.acko.adapters.aerospike.info;
 
+import io.acko.adapters.contracts.AerospikeCommanderContract;
 import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.application.port.runtime.AerospikeCommanderContract;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
 import java.util.List;

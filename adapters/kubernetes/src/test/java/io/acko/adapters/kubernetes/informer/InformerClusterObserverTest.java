@@ -3,6 +3,8 @@ package io.acko.adapters.kubernetes.informer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.contracts.ClusterObserverContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.StatefulSets;
@@ -13,9 +15,7 @@ import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterObserver;
-import io.acko.application.port.kubernetes.ClusterObserverContract;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;

@@ -2,6 +2,8 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.ClusterReaderContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -9,9 +11,7 @@ import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.kubernetes.write.KubernetesEventRecorder;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterReader;
-import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;

@@ -2,6 +2,8 @@ package io.acko.adapters.kubernetes.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.LiveVersionReaderContract;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.StatefulSets;
 import io.acko.adapters.kubernetes.client.ApiPath;
@@ -11,10 +13,8 @@ import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
-import io.acko.application.port.kubernetes.LiveVersionReaderContract;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;

@@ -3,14 +3,14 @@ package io.acko.adapters.kubernetes.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.UnwatchedResourceReaderContract;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
-import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;

@@ -2,6 +2,7 @@ package io.acko.adapters.kubernetes.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.WebhookCertificateStoreContract;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.KubernetesSettings;
 import io.acko.adapters.kubernetes.client.RestClient;
@@ -9,7 +10,6 @@ import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
-import io.acko.application.port.kubernetes.WebhookCertificateStoreContract;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookBuilder;

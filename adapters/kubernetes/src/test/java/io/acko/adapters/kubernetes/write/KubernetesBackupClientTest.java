@@ -1,13 +1,13 @@
 package io.acko.adapters.kubernetes.write;
 
+import io.acko.adapters.contracts.BackupClientContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.BackupClient;
-import io.acko.application.port.kubernetes.BackupClientContract;
 import io.acko.domain.spec.BackupKind;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

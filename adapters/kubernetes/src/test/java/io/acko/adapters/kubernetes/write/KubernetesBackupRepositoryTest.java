@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.contracts.BackupRepositoryContract;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
@@ -15,7 +16,6 @@ import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.kubernetes.BackupRepository;
-import io.acko.application.port.kubernetes.BackupRepositoryContract;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;

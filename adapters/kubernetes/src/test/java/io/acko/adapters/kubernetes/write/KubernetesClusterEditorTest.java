@@ -1,12 +1,12 @@
 package io.acko.adapters.kubernetes.write;
 
+import io.acko.adapters.contracts.ClusterEditorContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterEditor;
-import io.acko.application.port.kubernetes.ClusterEditorContract;
 import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane

@@ -2,17 +2,19 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.EventRecorderContract;
+import io.acko.adapters.contracts.RecordedEvent;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.application.port.kubernetes.EventRecorderContract;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
+import io.acko.domain.spec.ClusterKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +27,13 @@ class KubernetesEventRecorderTest extends EventRecorderContract {
   }
 
   @Override
-  protected ContractEnvironment environment() {
-    return environment;
+  protected ClusterResource createCluster() {
+    return environment.createCluster();
+  }
+
+  @Override
+  protected List<RecordedEvent> events(ClusterKey cluster) {
+    return environment.events(cluster);
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.acko.adapters.kubernetes.write;
 
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.ForceRetryRequesterContract;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
-import io.acko.application.port.kubernetes.ForceRetryRequesterContract;
 import org.junit.jupiter.api.AutoClose;
 
 @WithControlPlane

@@ -2,12 +2,12 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.contracts.JobRepositoryContract;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.application.port.kubernetes.JobRepository;
-import io.acko.application.port.kubernetes.JobRepositoryContract;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ObjectKind;

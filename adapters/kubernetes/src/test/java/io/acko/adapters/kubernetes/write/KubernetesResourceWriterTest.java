@@ -2,6 +2,8 @@ package io.acko.adapters.kubernetes.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.ResourceWriterContract;
 import io.acko.adapters.kubernetes.ApiContractEnvironment;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
@@ -11,9 +13,7 @@ import io.acko.adapters.kubernetes.client.RequestMetrics;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.application.port.kubernetes.ResourceWriter;
-import io.acko.application.port.kubernetes.ResourceWriterContract;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;

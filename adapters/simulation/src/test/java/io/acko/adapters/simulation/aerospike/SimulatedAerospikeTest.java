@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.aerospike;
 
+import io.acko.adapters.contracts.AerospikeInfoReaderContract;
 import io.acko.application.port.runtime.AerospikeInfoReader;
-import io.acko.application.port.runtime.AerospikeInfoReaderContract;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.util.List;
 

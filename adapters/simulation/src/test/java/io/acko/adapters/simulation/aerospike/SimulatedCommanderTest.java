@@ -2,8 +2,8 @@ package io.acko.adapters.simulation.aerospike;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.AerospikeCommanderContract;
 import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.application.port.runtime.AerospikeCommanderContract;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterStableResponse;

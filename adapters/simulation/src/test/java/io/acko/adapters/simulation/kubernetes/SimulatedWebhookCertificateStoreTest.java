@@ -1,7 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
+import io.acko.adapters.contracts.WebhookCertificateStoreContract;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
-import io.acko.application.port.kubernetes.WebhookCertificateStoreContract;
 
 class SimulatedWebhookCertificateStoreTest extends WebhookCertificateStoreContract {
   private final SimulatedWebhookCertificateStore registry = new SimulatedWebhookCertificateStore();

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ClusterObserverContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterObserver;
-import io.acko.application.port.kubernetes.ClusterObserverContract;
 
 class CachedClusterObserverTest extends ClusterObserverContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

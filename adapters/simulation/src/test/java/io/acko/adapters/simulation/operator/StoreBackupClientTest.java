@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.BackupClientContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.application.port.kubernetes.BackupClient;
-import io.acko.application.port.kubernetes.BackupClientContract;
 
 class StoreBackupClientTest extends BackupClientContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.BackupRepositoryContract;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -9,7 +10,6 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.application.port.kubernetes.BackupRepository;
-import io.acko.application.port.kubernetes.BackupRepositoryContract;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKey;
 import java.time.Duration;

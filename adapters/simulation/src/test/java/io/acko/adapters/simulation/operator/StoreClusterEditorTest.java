@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ClusterEditorContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterEditor;
-import io.acko.application.port.kubernetes.ClusterEditorContract;
 
 class StoreClusterEditorTest extends ClusterEditorContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ClusterReaderContract;
+import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.application.port.kubernetes.ClusterReader;
-import io.acko.application.port.kubernetes.ClusterReaderContract;
 import io.acko.application.port.kubernetes.EventRecorder;
 
 class StoreClusterReaderTest extends ClusterReaderContract {

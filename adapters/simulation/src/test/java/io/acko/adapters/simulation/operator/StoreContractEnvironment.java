@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.RecordedEvent;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -13,7 +15,6 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
-import io.acko.application.port.ContractEnvironment;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;

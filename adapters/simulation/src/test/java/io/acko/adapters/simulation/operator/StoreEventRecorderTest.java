@@ -1,16 +1,24 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.EventRecorderContract;
+import io.acko.adapters.contracts.RecordedEvent;
 import io.acko.application.port.kubernetes.EventRecorder;
-import io.acko.application.port.kubernetes.EventRecorderContract;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.spec.ClusterKey;
+import java.util.List;
 
 class StoreEventRecorderTest extends EventRecorderContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();
   private final EventRecorder tested = environment.process().eventRecorder();
 
   @Override
-  protected ContractEnvironment environment() {
-    return environment;
+  protected ClusterResource createCluster() {
+    return environment.createCluster();
+  }
+
+  @Override
+  protected List<RecordedEvent> events(ClusterKey cluster) {
+    return environment.events(cluster);
   }
 
   @Override

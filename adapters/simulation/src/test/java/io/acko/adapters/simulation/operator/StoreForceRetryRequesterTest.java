@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.ForceRetryRequesterContract;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
-import io.acko.application.port.kubernetes.ForceRetryRequesterContract;
 
 class StoreForceRetryRequesterTest extends ForceRetryRequesterContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.contracts.JobRepositoryContract;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.backup.SimulatedBackupStore;
 import io.acko.adapters.simulation.backup.SimulatedJobs;
@@ -12,7 +13,6 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.application.port.kubernetes.JobRepository;
-import io.acko.application.port.kubernetes.JobRepositoryContract;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.LiveVersionReaderContract;
 import io.acko.application.port.kubernetes.LiveVersionReader;
-import io.acko.application.port.kubernetes.LiveVersionReaderContract;
 
 class StoreLiveVersionReaderTest extends LiveVersionReaderContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.ResourceWriterContract;
 import io.acko.application.port.kubernetes.ResourceWriter;
-import io.acko.application.port.kubernetes.ResourceWriterContract;
 
 class StoreResourceWriterTest extends ResourceWriterContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

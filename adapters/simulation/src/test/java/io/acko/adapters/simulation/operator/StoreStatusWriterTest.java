@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.StatusWriterContract;
 import io.acko.application.port.kubernetes.StatusWriter;
-import io.acko.application.port.kubernetes.StatusWriterContract;
 
 class StoreStatusWriterTest extends StatusWriterContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

@@ -1,8 +1,8 @@
 package io.acko.adapters.simulation.operator;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.adapters.contracts.ContractEnvironment;
+import io.acko.adapters.contracts.UnwatchedResourceReaderContract;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
-import io.acko.application.port.kubernetes.UnwatchedResourceReaderContract;
 
 class StoreUnwatchedResourceReaderTest extends UnwatchedResourceReaderContract {
   private final StoreContractEnvironment environment = new StoreContractEnvironment();

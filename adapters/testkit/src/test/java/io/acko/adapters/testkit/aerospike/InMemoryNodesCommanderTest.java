@@ -1,9 +1,9 @@
 package io.acko.adapters.testkit.aerospike;
 
+import io.acko.adapters.contracts.AerospikeCommanderContract;
 import io.acko.adapters.simulation.aerospike.InProcessAerospikeNodes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.application.port.runtime.AerospikeCommander;
-import io.acko.application.port.runtime.AerospikeCommanderContract;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.net.InetSocketAddress;

@@ -1,9 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;

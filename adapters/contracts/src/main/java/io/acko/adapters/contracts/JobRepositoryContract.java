@@ -1,7 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.JobTask;

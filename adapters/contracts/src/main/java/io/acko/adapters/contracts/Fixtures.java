@@ -1,4 +1,4 @@
-package io.acko.application.port;
+package io.acko.adapters.contracts;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -11,14 +11,14 @@ import io.acko.domain.spec.ObjectRef;
 import java.util.Map;
 
 /** Test objects for the port contracts. */
-public final class Fixtures {
+final class Fixtures {
   private Fixtures() {}
 
-  public static ObjectRef settings(ClusterResource owner) {
+  static ObjectRef settings(ClusterResource owner) {
     return owner.names().configMap(0);
   }
 
-  public static Manifest configMap(ClusterResource owner, Map<String, String> data) {
+  static Manifest configMap(ClusterResource owner, Map<String, String> data) {
     return Manifest.owned(
         owner,
         settings(owner),
@@ -28,7 +28,7 @@ public final class Fixtures {
   }
 
   /** Returns a ConfigMap with the cluster's name and labels but no owner. */
-  public static Manifest unownedConfigMap(ClusterResource owner) {
+  static Manifest unownedConfigMap(ClusterResource owner) {
     JsonObject metadata =
         JsonObject.build()
             .put("name", settings(owner).name())
@@ -46,7 +46,7 @@ public final class Fixtures {
   }
 
   /** Returns a PVC as a StatefulSet creates it. */
-  public static Manifest pvc(ClusterResource owner) {
+  static Manifest pvc(ClusterResource owner) {
     ObjectRef ref = ObjectNames.pvc("data", owner.names().pod(0, 0));
     JsonObject requests = JsonObject.build().put("storage", "1Gi").build();
     return new Manifest(
@@ -71,7 +71,7 @@ public final class Fixtures {
   }
 
   /** Returns a StatefulSet without pods. See {@link ContractEnvironment#createPod}. */
-  public static Manifest statefulSet(ClusterResource owner) {
+  static Manifest statefulSet(ClusterResource owner) {
     JsonObject labels = JsonObject.ofTexts(owner.names().selector());
     JsonObject container =
         JsonObject.build()

@@ -1,9 +1,9 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -109,8 +109,9 @@ public abstract class UnwatchedResourceReaderContract {
 
     Map<String, Reading<KubernetesNodeHealth>> health = health(reader(), ready, lost);
 
-    assertThat(health.get(ready).known().map(KubernetesNodeHealth::state)).contains(State.READY);
-    assertThat(health.get(lost).known())
+    assertThat(requireNonNull(health.get(ready)).known().map(KubernetesNodeHealth::state))
+        .contains(State.READY);
+    assertThat(requireNonNull(health.get(lost)).known())
         .contains(new KubernetesNodeHealth(lost, State.UNREACHABLE, Optional.of(since), false));
     assertThat(health(reader(), ready)).containsOnlyKeys(ready);
   }

@@ -1,9 +1,9 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -180,7 +180,7 @@ public abstract class ClusterObserverContract {
     assertThat(view.kubernetes().seenUpTo().keySet())
         .containsExactlyInAnyOrderElementsOf(ObjectKind.watched());
     ResourceVersion upTo = view.kubernetes().seenUpTo().get(ObjectKind.CONFIG_MAP);
-    assertThat(upTo.isAtLeast(written.version())).isTrue();
+    assertThat(requireNonNull(upTo).isAtLeast(written.version())).isTrue();
   }
 
   private ObservedCluster sees(ClusterResource cluster, Predicate<ObservedCluster> what) {

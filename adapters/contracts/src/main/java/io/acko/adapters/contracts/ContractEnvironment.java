@@ -1,8 +1,7 @@
-package io.acko.application.port;
+package io.acko.adapters.contracts;
 
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
@@ -77,6 +76,4 @@ public interface ContractEnvironment {
 
   /** Lets the caches catch up. */
   void letTimePass();
-
-  record RecordedEvent(ClusterEvent.Severity severity, String reason, String message) {}
 }

@@ -1,8 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ClusterResource;

@@ -1,10 +1,10 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;

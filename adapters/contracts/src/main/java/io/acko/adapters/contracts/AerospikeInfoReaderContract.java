@@ -1,7 +1,9 @@
-package io.acko.application.port.runtime;
+package io.acko.adapters.contracts;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -114,7 +116,8 @@ public abstract class AerospikeInfoReaderContract {
     SortedMap<String, Reading<AerospikeNodeInfo>> readings = ask(asked);
 
     assertThat(readings).hasSize(4);
-    assertThat(readings.get(closedPort().pod()).unknownReason().orElseThrow()).isNotBlank();
+    assertThat(requireNonNull(readings.get(closedPort().pod())).unknownReason().orElseThrow())
+        .isNotBlank();
   }
 
   @Test

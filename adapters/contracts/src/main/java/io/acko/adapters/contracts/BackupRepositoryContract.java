@@ -1,7 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.ReadResult;

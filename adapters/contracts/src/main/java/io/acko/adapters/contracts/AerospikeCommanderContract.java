@@ -1,7 +1,9 @@
-package io.acko.application.port.runtime;
+package io.acko.adapters.contracts;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommand.AlumniReset;
 import io.acko.domain.aerospike.info.AdminCommand.Recluster;
@@ -173,11 +175,14 @@ public abstract class AerospikeCommanderContract {
     for (AerospikeEndpoint node : List.of(silent, closedPort())) {
       assertThat(changed.get(node.pod()))
           .isInstanceOfSatisfying(Unknown.class, lost -> assertThat(lost.why()).isNotBlank());
-      assertThat(read.get(node.pod()).unknownReason().orElseThrow()).isNotBlank();
+      assertThat(requireNonNull(read.get(node.pod())).unknownReason().orElseThrow()).isNotBlank();
     }
     for (AerospikeEndpoint node : List.of(asked.get(0), asked.get(2))) {
       assertThat(changed.get(node.pod())).isEqualTo(new Done());
-      assertThat(read.get(node.pod()).flatMap(reported -> reported.text("migrate-threads")).is("2"))
+      assertThat(
+              requireNonNull(read.get(node.pod()))
+                  .flatMap(reported -> reported.text("migrate-threads"))
+                  .is("2"))
           .isTrue();
     }
   }

@@ -1,7 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.kubernetes.WebhookCertificateStore.Keys;
 import io.acko.application.port.kubernetes.WebhookCertificateStore.Registration;
 import io.acko.domain.failure.ReadResult;

@@ -1,8 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
+import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;

@@ -1,9 +1,8 @@
-package io.acko.application.port.kubernetes;
+package io.acko.adapters.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.application.port.ContractEnvironment;
-import io.acko.application.port.Fixtures;
+import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;

@@ -1,0 +1,3 @@
+package io.acko.planted.api;
+
+public class Unmarked {}
