@@ -93,7 +93,7 @@ public record OperatorSettings(
   /**
    * Parses settings and applies defaults.
    *
-   * @throws UsageException if a value is invalid
+   * @throws io.acko.adapters.ui.file.UsageException if a value is invalid
    */
   public static OperatorSettings read(Map<Setting, String> given) {
     SettingReader reader = new SettingReader(given);

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Substitutes a pod's values for the placeholders in the configuration, like the init container.
  *
  * @param advertisedAddresses the pod's advertised-addresses annotation
- * @param pairedIds the value of {@link PairedNodeIds#VARIABLE}; empty without pairs
+ * @param pairedIds the value of {@code PairedNodeIds.VARIABLE}; empty without pairs
  */
 public record PodConf(
     String pod, String address, String node, String advertisedAddresses, String pairedIds) {
