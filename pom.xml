@@ -490,19 +490,6 @@
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
-          <executions>
-            <execution>
-              <!-- Runs before a module attaches its test jar, which is not published. -->
-              <id>libraries</id>
-              <phase>${libraries.phase}</phase>
-              <goals>
-                <goal>deploy</goal>
-              </goals>
-              <configuration>
-                <altDeploymentRepository>libraries::file://${libraries.directory}</altDeploymentRepository>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -694,6 +681,20 @@
           </plugin>
           <plugin>
             <artifactId>maven-deploy-plugin</artifactId>
+            <!-- In pluginManagement, this execution would publish the parent POMs too. -->
+            <executions>
+              <execution>
+                <!-- Runs before a module attaches its test jar, which is not published. -->
+                <id>libraries</id>
+                <phase>${libraries.phase}</phase>
+                <goals>
+                  <goal>deploy</goal>
+                </goals>
+                <configuration>
+                  <altDeploymentRepository>libraries::file://${libraries.directory}</altDeploymentRepository>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -97,6 +97,18 @@
       </plugin>
       <plugin>
         <artifactId>maven-deploy-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>${libraries.phase}</phase>
+            <goals>
+              <goal>deploy</goal>
+            </goals>
+            <configuration>
+              <altDeploymentRepository>libraries::file://${libraries.directory}</altDeploymentRepository>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
