@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PublicApi;
 import java.time.Duration;
 
 /**
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param maxOpenDuration the longest delay between those trials; each failed trial doubles the
  *     delay
  */
+@PublicApi
 public record CircuitBreakerConfig(
     int threshold, Backoff backoff, Duration openDuration, Duration maxOpenDuration) {
 
