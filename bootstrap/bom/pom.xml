@@ -76,6 +76,11 @@
       </dependency>
       <dependency>
         <groupId>io.acko</groupId>
+        <artifactId>acko-adapter-wiring</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.acko</groupId>
         <artifactId>acko-bootstrap</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -38,6 +38,9 @@ enum BuildModule {
   /** The port contracts are published, but they are tests too. */
   static final Path CONTRACTS = ROOT.resolve("adapters/contracts");
 
+  /** A user's project, which is not part of the build. */
+  static final Path EXAMPLE = ROOT.resolve("bootstrap/example");
+
   private final String path;
 
   BuildModule(String path) {

@@ -87,6 +87,7 @@ class CompletenessTest {
               .filter(pom -> !pom.getParent().endsWith("architecture-tests"))
               .filter(pom -> !pom.startsWith(BuildModule.TEST_KIT))
               .filter(pom -> !pom.startsWith(BuildModule.CONTRACTS))
+              .filter(pom -> !pom.startsWith(BuildModule.EXAMPLE))
               .sorted()
               .toList();
       assertThat(modules)

@@ -2,6 +2,7 @@ package io.acko.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.ClassTree;
@@ -18,6 +19,16 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.acko.domain.api.PublicApi;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.File;
+import java.util.Map;
+import javax.tools.JavaCompiler;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,6 +167,48 @@ class PublicApiTest {
         "Exposes$OtherLibrary",
         "Exposes$MissingMember");
     rule.failsWithoutClasses();
+  }
+
+  @Test
+  @Tag("full")
+  void exampleUsesOnlySupportedApi(@TempDir Path output) {
+    String classPath =
+        System.getProperty("java.class.path")
+            + File.pathSeparator
+            + BuildModule.CONTRACTS.resolve("target/classes");
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", output.toString()));
+    BuildModule.files(BuildModule.EXAMPLE.resolve("src"), ".java")
+        .forEach(file -> arguments.add(file.toString()));
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    assertThat(compiler.run(null, null, null, arguments.toArray(String[]::new))).isZero();
+
+    assertThat(internalUses(new ClassFileImporter().importPath(output))).isEmpty();
+    assertThat(internalUses(Bytecode.of(BuildModule.BOOTSTRAP)))
+        .contains("io.acko.adapters.wiring.Injectors", "io.acko.bootstrap.Main.commandLine");
+  }
+
+  /** Returns the unsupported types and members of this project that some classes use. */
+  private static List<String> internalUses(JavaClasses users) {
+    Map<String, JavaClass> ours =
+        Stream.concat(Bytecode.production().stream(), Bytecode.contracts().stream())
+            .collect(toMap(JavaClass::getName, type -> type));
+    List<String> found = new ArrayList<>();
+    for (JavaClass user : users) {
+      for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+        JavaClass type = ours.get(dependency.getTargetClass().getName());
+        if (type != null && !isApi(type)) {
+          found.add(type.getName());
+        }
+      }
+      for (JavaAccess<?> access : user.getAccessesFromSelf()) {
+        JavaClass type = ours.get(access.getTargetOwner().getName());
+        if (type != null && !only(type).isEmpty() && !only(type).contains(access.getName())) {
+          found.add(type.getName() + "." + access.getName());
+        }
+      }
+    }
+    return found;
   }
 
   @Test

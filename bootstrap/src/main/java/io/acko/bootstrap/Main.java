@@ -10,6 +10,7 @@ import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.OperatorModule;
+import io.acko.domain.api.PublicApi;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Model.CommandSpec;
       "2:invalid argument or setting",
       "3:a required tool or component is missing"
     })
+@PublicApi(only = "run")
 public final class Main implements Callable<Integer> {
 
   @CommandLine.Spec private CommandSpec spec = CommandSpec.create();

@@ -1,9 +1,11 @@
 package io.acko.domain.status;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
 /** The value of {@code status.phase}. All names except {@code Hibernated} come from ACKO. */
+@PublicApi
 public enum ClusterPhase implements ApiEnum {
   IN_PROGRESS,
   COMPLETED,

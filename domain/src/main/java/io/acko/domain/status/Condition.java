@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
 import java.time.Instant;
 
@@ -8,6 +9,7 @@ import java.time.Instant;
  *
  * @param lastTransitionTime when its status last changed
  */
+@PublicApi
 public record Condition(
     ConditionType type,
     Status status,

@@ -1,9 +1,11 @@
 package io.acko.domain.status;
 
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
 /** The condition types of a cluster, in the order in which they are written. */
+@PublicApi
 public enum ConditionType implements ApiEnum {
   DATA_AT_RISK("DataAtRisk"),
   STOP_WRITES("StopWrites"),

@@ -1,6 +1,7 @@
 package io.acko.adapters.wiring;
 
 import com.google.inject.BindingAnnotation;
+import io.acko.domain.api.PublicApi;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -23,4 +24,5 @@ import java.lang.annotation.Target;
 @BindingAnnotation
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.PARAMETER, ElementType.FIELD})
+@PublicApi
 public @interface BuiltIn {}

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.api;
 
+import io.acko.domain.api.PublicApi;
+
 /**
  * The circuit breaker, as the status shows it.
  *
@@ -9,4 +11,5 @@ package io.acko.adapters.simulation.api;
  *     PermanentError}
  * @param message the last error; empty after a success
  */
+@PublicApi
 public record Breaker(boolean open, int failures, String reason, String message) {}

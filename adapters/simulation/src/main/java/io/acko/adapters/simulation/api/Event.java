@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.api;
 
+import io.acko.domain.api.PublicApi;
 import java.time.Duration;
 
 /**
@@ -10,4 +11,5 @@ import java.time.Duration;
  * @param reason such as {@code PermanentError}
  * @param message the text that {@code kubectl describe} shows
  */
+@PublicApi
 public record Event(Duration at, String type, String reason, String message) {}

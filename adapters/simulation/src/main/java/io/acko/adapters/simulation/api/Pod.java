@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.api;
 
+import io.acko.domain.api.PublicApi;
+
 /**
  * A pod with an Aerospike server.
  *
@@ -9,4 +11,5 @@ package io.acko.adapters.simulation.api;
  * @param image the image of the server
  * @param ready whether it is ready and not terminating
  */
+@PublicApi
 public record Pod(String name, String uid, String node, String image, boolean ready) {}

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.api;
 
+import io.acko.domain.api.PublicApi;
+
 /**
  * What the simulated clients have written, in all namespaces.
  *
@@ -7,4 +9,5 @@ package io.acko.adapters.simulation.api;
  * @param lost those of them whose acknowledged value is gone
  * @param failedWrites the writes that were not acknowledged
  */
+@PublicApi
 public record Records(long written, long lost, long failedWrites) {}

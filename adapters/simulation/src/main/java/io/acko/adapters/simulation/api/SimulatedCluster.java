@@ -21,6 +21,7 @@ import io.acko.adapters.simulation.scenario.script.QuiescenceCheck;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptAction;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
+import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.ClusterKey;
@@ -73,6 +74,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An instance is not thread-safe, but separate instances can run in parallel.
  */
+@PublicApi
 public class SimulatedCluster {
   private static final Duration INDEFINITELY = Duration.ofDays(10_000);
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.api;
 
+import io.acko.domain.api.PublicApi;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
@@ -16,4 +17,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
+@PublicApi
 public @interface SimulationTest {}

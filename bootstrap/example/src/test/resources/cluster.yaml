@@ -1,0 +1,12 @@
+apiVersion: acko.io/v1alpha1
+kind: AerospikeCluster
+metadata:
+  name: shop
+spec:
+  size: 3
+  image: aerospike:ce-8.1.2.4
+  aerospikeConfig:
+    namespaces:
+      - name: carts
+        replication-factor: 2
+        storage-engine: {type: memory, data-size: 1G}
