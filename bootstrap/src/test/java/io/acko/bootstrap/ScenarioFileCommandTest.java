@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -212,6 +214,33 @@ class ScenarioFileCommandTest {
     assertThat(result.err()).contains(reported);
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.out()).isEmpty();
+  }
+
+  @Test
+  void acceptsTheDocumentedEventReasonsButNoMisspelledOne() throws IOException {
+    String counts =
+        Files.readAllLines(Path.of("docs/reference/events.md")).stream()
+            .takeWhile(line -> !line.startsWith("## "))
+            .filter(line -> line.startsWith("| `"))
+            .flatMap(line -> Pattern.compile("\\w+").matcher(line.split("\\|", -1)[1]).results())
+            .map(reason -> reason.group() + ": 0")
+            .distinct()
+            .collect(Collectors.joining(", "));
+
+    CliRunner.Result result =
+        simulate(CLUSTER + "events: []\nexpect: {events: {PodFaild: 0, " + counts + "}}\n");
+
+    assertThat(counts).contains("PodFailed");
+    assertThat(result.err().lines()).singleElement().asString().contains("did you mean PodFailed?");
+  }
+
+  @Test
+  void noLossCannotBeExpectedWithoutWrites() {
+    CliRunner.Result result =
+        simulate(CLUSTER + "load: []\nevents: []\nexpect: {lostRecords: 0}\n");
+
+    assertThat(result.out()).contains("expected 0, but was unknown, because no write");
+    assertThat(result.code()).isEqualTo(1);
   }
 
   @Test

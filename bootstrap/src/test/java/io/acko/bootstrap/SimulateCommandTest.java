@@ -52,7 +52,8 @@ class SimulateCommandTest {
   void halfFullClusterOfThreeHasNoRoomForALostMachine() {
     assertThat(run(1, "samples/memory-3.yaml"))
         .containsPattern("upgrade +OK")
-        .containsPattern("lost machine +STOPS WRITES");
+        .containsPattern("lost machine +STOPS WRITES")
+        .contains("lower --fill");
   }
 
   @Test
@@ -68,6 +69,8 @@ class SimulateCommandTest {
     assertThat(result.code()).isEqualTo(6);
     assertThat(result.out())
         .containsPattern("upgrade +WAITS")
+        .containsIgnoringWhitespaces("the real cluster's status shows")
+        .doesNotContain("allow-data-loss=")
         .containsPattern("drain +LOSES DATA")
         .containsPattern("lost machine +LOSES DATA +[1-9]\\d* records lost");
   }

@@ -4,6 +4,7 @@ import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
+import java.time.Instant;
 
 /**
  * Use case: requests an immediate reconcile despite an open circuit breaker. It sets an annotation,
@@ -16,8 +17,12 @@ public final class ForceRetry {
     this.requester = requester;
   }
 
-  public StepOutcome force(ClusterKey key) {
+  /**
+   * Requests a retry. The time is the annotation's value, so that a retry for an earlier request
+   * cannot remove this one.
+   */
+  public StepOutcome force(ClusterKey key, Instant now) {
     return requester.annotate(
-        key, new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true"));
+        key, new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, now.toString()));
   }
 }

@@ -42,7 +42,7 @@ public final class ForceReconcileCommand extends ClusterCommand {
   }
 
   private int force(CliServices services, ClusterKey key, Duration limit) {
-    return switch (services.force().force(key)) {
+    return switch (services.force().force(key, env.time().now())) {
       case StepOutcome.Done _, StepOutcome.Unchanged _ -> await(services, key, limit);
       case StepOutcome.Conflict(String why) -> failed(key, why);
       case StepOutcome.Deferred(String why, var _, _) -> failed(key, why);

@@ -8,9 +8,12 @@ import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.operator.StoreForceRetryRequester;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.application.usecase.ForceRetry;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -57,6 +60,17 @@ class ForceRetryWaiterTest {
     applyUntil(ClusterPhase.BACKOFF_ACTIVE);
 
     assertResult(force(), 1, "failed again (PermanentError)", "xdr", "next trial is in ");
+  }
+
+  @Test
+  void retryOfAnEarlierRequestIsNotTheResult() {
+    env.user().spec().enterprise(true);
+    applyUntil(ClusterPhase.BACKOFF_ACTIVE);
+    request();
+    env.engine().runUntil(() -> status().breaker().openCount() == 2, TIMEOUT);
+
+    assertResult(force(), 1, "failed again");
+    assertThat(status().breaker().openCount()).isEqualTo(3);
   }
 
   @Test
@@ -109,8 +123,15 @@ class ForceRetryWaiterTest {
         .isTrue();
   }
 
+  private void request() {
+    var cluster = env.user().cluster().orElseThrow().key();
+    var _ =
+        new ForceRetry(new StoreForceRetryRequester(env.kubernetes().store()))
+            .force(new ClusterKey(cluster.namespace(), cluster.name()), env.engine().now());
+  }
+
   private Result force() {
-    env.user().force();
+    request();
     return new ForceRetryWaiter(new ProgressPrinter(new PrintWriter(out), false), env.engine()::now)
         .await(new ResourceWatcher(this::read, env.engine()::now, env.engine()::run), TIMEOUT);
   }

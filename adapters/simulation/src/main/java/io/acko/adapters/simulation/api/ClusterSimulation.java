@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.OracleSet;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptActionExecutor;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
 import io.acko.domain.json.JsonObject;
@@ -127,9 +128,8 @@ final class ClusterSimulation {
 
   /** The oracles of a client must see the spec that introduces its namespace. */
   void addClients(JsonObject spec) {
-    spec.map("aerospikeConfig")
-        .objects("namespaces")
-        .flatMap(namespace -> namespace.text("name").stream())
+    Script.Writer.forEachNamespace(spec).stream()
+        .map(Script.Writer::namespace)
         .forEach(this::client);
   }
 

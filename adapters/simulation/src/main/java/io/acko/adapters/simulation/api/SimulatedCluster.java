@@ -195,6 +195,7 @@ public class SimulatedCluster {
    * thousands at most, and {@link #fill} for volume.
    */
   public SimulatedCluster writeRecords(int count) {
+    require(count >= 0, "count is " + count + "; it must not be negative");
     requireServers();
     log(Actor.USER, "writes " + count + " records");
     simulation().clients().forEach(client -> client.add(count));
@@ -202,7 +203,7 @@ public class SimulatedCluster {
   }
 
   /**
-   * Fills the storage of a ready cluster with one namespace. The records have a TTL, and take two
+   * Fills the storage of each namespace of a ready cluster. The records have a TTL, and take two
    * minutes to load from disk. They count for capacity, but are not in {@link #records}.
    *
    * @param fraction the used part of the storage of each server, from 0 to 1
@@ -211,9 +212,9 @@ public class SimulatedCluster {
     require(
         fraction > 0 && fraction <= 1,
         "fraction is " + fraction + "; use a value above 0 and up to 1");
-    if (!new TrueClusterHealth(env()).isHealthy() || simulation().clients().size() != 1) {
+    if (!new TrueClusterHealth(env()).isHealthy()) {
       throw new IllegalStateException(
-          "fill needs a ready cluster with one namespace; call start() first, or use writeRecords");
+          "fill needs a ready cluster; call start() or awaitReady() first");
     }
     int percent = (int) Math.round(100 * fraction);
     log(Actor.USER, "fills the storage to " + percent + "%");
@@ -412,6 +413,7 @@ public class SimulatedCluster {
 
   /** Lets virtual time pass. */
   public SimulatedCluster advance(Duration time) {
+    require(!time.isNegative(), "time is " + time + "; it must not be negative");
     runUntil(() -> false, time);
     return this;
   }

@@ -57,6 +57,10 @@ final class RehearsalRunner {
       verdicts.forEach(this::print);
       verdicts.values().forEach(verdict -> outcomes.add(verdict.outcome()));
     }
+    if (outcomes.contains(Outcome.STOPS_WRITES)) {
+      writer.line(
+          "The fill is a share of the storage, so lower --fill to try the same data with more storage.");
+    }
     writer.line("Times are simulated. Set the fill with --fill; see the timelines with --verbose.");
     writer.flush();
     return Collections.max(outcomes).exitCode();

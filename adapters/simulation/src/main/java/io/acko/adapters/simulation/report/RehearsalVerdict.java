@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The result of one rehearsal.
@@ -27,6 +28,10 @@ import java.util.function.Predicate;
 public record RehearsalVerdict(Outcome outcome, String figures, List<String> causes) {
   /** A shorter wait is one of the checks between two steps. */
   private static final Duration NOTABLE_WAIT = Duration.ofSeconds(20);
+
+  /** A consent or an approval names a change of the simulated cluster, and no real one. */
+  private static final Pattern COMMAND_WITH_ID =
+      Pattern.compile("run: kubectl annotate --overwrite -n \\S+ asc \\S+ [^\\s;]+");
 
   /** From best to worst. The exit codes are those of {@code acko plan}. */
   public enum Outcome {
@@ -77,7 +82,12 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
       return new RehearsalVerdict(Outcome.OK, figures, List.of());
     }
     Optional<Problem> wait = pendingWait(run);
-    return explained(wait.isPresent() ? Outcome.WAITS : Outcome.FAILS, figures, wait, run);
+    // A wait explains one failed check: that the cluster did not become stable.
+    if (wait.isEmpty() || run.problems().size() > 1) {
+      return explained(Outcome.FAILS, figures, Optional.empty(), run);
+    }
+    boolean failed = wait.get().reason() == Reason.PERMANENT_ERROR;
+    return explained(failed ? Outcome.FAILS : Outcome.WAITS, figures, wait, run);
   }
 
   private static Optional<Problem> pendingWait(RunRecording run) {
@@ -94,7 +104,14 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
         cause
             .map(one -> List.of(one.reason().text() + ": " + one.message(), "→ " + one.action()))
             .orElseGet(() -> run.problems().stream().map(ObservedProblem::text).toList());
-    return new RehearsalVerdict(outcome, figures, causes);
+    return new RehearsalVerdict(
+        outcome, figures, causes.stream().map(RehearsalVerdict::withoutSimulatedId).toList());
+  }
+
+  private static String withoutSimulatedId(String text) {
+    return COMMAND_WITH_ID
+        .matcher(text)
+        .replaceAll("run the command that the real cluster's status shows");
   }
 
   private static Optional<Problem> firstProblem(RunRecording run, Predicate<Problem> matches) {

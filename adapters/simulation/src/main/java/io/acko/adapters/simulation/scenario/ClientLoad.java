@@ -116,7 +116,7 @@ public final class ClientLoad {
    * other, they may also be on a server that is cut off or on the volume of a stopped one.
    */
   public List<String> lostPermanently() {
-    if (new TrueClusterHealth(env).isHealthy()) {
+    if (new TrueClusterHealth(env).isHealthy() && firstPath().isPresent()) {
       return lost();
     }
     Set<String> keys = new TreeSet<>(lostKeys(_ -> new DataPath.Read.NotFound()));
@@ -128,11 +128,14 @@ public final class ClientLoad {
   }
 
   List<String> lost() {
-    Optional<DataPath> path =
-        env.user().pods().stream()
-            .flatMap(pod -> env.aerospike().through(pod.key(), namespace).stream())
-            .findFirst();
-    return path.map(through -> lostKeys(through::read)).orElse(List.of());
+    return firstPath().map(through -> lostKeys(through::read)).orElse(List.of());
+  }
+
+  /** Empty if no server has the namespace, for example because the spec no longer lists it. */
+  private Optional<DataPath> firstPath() {
+    return env.user().pods().stream()
+        .flatMap(pod -> env.aerospike().through(pod.key(), namespace).stream())
+        .findFirst();
   }
 
   private List<String> lostKeys(Function<String, DataPath.Read> reading) {

@@ -96,6 +96,21 @@ class SimulatedClusterTest {
   }
 
   @Test
+  @Tag("full")
+  void countsTheRecordsOfARemovedNamespaceAsLost() {
+    String carts =
+        "{name: carts, replication-factor: 2, storage-engine: {type: memory, data-size: 1G}}";
+    String namespaces = "spec: {aerospikeConfig: {namespaces: [%s]}}";
+    cluster.start().patch(namespaces.formatted(carts + ", " + carts.replace("carts", "old")));
+    cluster.awaitReady().fill(0.1).writeRecords(50);
+
+    cluster.withoutWebhook().patch(namespaces.formatted(carts)).advance(MINUTE);
+    cluster.acceptDataLoss("old").awaitReady();
+
+    assertThat(cluster.records().lost()).isEqualTo(50);
+  }
+
+  @Test
   void invalidManifestIsRejectedWithItsLineAlsoWithoutTheWebhook() {
     String yaml =
         "apiVersion: acko.io/v1alpha1\nkind: AerospikeCluster\nmetadata: {name: a}\nspec: {sise: 3}";

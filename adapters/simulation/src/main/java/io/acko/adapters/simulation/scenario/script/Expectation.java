@@ -30,8 +30,11 @@ public record Expectation(String place, Subject subject, String name, String exp
   }
 
   boolean isMetBy(String actual) {
-    boolean someLoss = subject == Subject.LOST_RECORDS && expected.equals(SOME);
-    return someLoss ? actual.matches("[1-9]\\d*") : expected.equals(actual);
+    return allowsLoss() ? actual.matches("[1-9]\\d*") : expected.equals(actual);
+  }
+
+  boolean allowsLoss() {
+    return subject == Subject.LOST_RECORDS && expected.equals(SOME);
   }
 
   String mismatch(String actual) {

@@ -174,7 +174,9 @@ public final class ScriptActionExecutor {
 
   private void force() {
     user("runs acko force-reconcile");
-    var _ = new ForceRetry(new StoreForceRetryRequester(env.kubernetes().store())).force(cluster);
+    var _ =
+        new ForceRetry(new StoreForceRetryRequester(env.kubernetes().store()))
+            .force(cluster, env.engine().now());
   }
 
   private void changeLeader() {

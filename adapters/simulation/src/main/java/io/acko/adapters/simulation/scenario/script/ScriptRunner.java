@@ -205,9 +205,7 @@ public final class ScriptRunner {
           String.valueOf(recorder.attempts().stream().filter(Attempt::failed).count());
       case PHASE -> status.phase().map(phase -> phase.text()).orElse("absent");
       case READY_PODS -> String.valueOf(status.size());
-      case LOST_RECORDS ->
-          String.valueOf(
-              env.loads().stream().mapToInt(load -> load.lostPermanently().size()).sum());
+      case LOST_RECORDS -> lostRecords();
       case CONDITION -> condition.map(found -> found.status().text()).orElse("absent");
       case CONDITION_REASON -> condition.map(Condition::reason).orElse("absent");
       case EVENTS ->
@@ -218,18 +216,29 @@ public final class ScriptRunner {
     };
   }
 
+  private String lostRecords() {
+    if (env.loads().stream().allMatch(load -> load.acknowledged() == 0)) {
+      return "unknown, because no write was acknowledged";
+    }
+    return String.valueOf(
+        env.loads().stream().mapToInt(load -> load.lostPermanently().size()).sum());
+  }
+
   private Duration left() {
     Duration left = script.limit().minus(recorder.sinceBegin());
     return left.isNegative() ? Duration.ZERO : left;
   }
 
   private void checkRecords() {
-    if (script.expectations().stream().anyMatch(one -> one.subject() == Subject.LOST_RECORDS)) {
+    if (script.writers().isEmpty()
+        || script.expectations().stream().anyMatch(Expectation::allowsLoss)) {
       return;
     }
-    if (describesEndState()) {
+    if (describesEndState() && !quiescence.isQuiescent()) {
       // The expected state may have no server that could be read.
-      check(new Expectation("by default", Subject.LOST_RECORDS, "", "0"));
+      if (script.expectations().stream().noneMatch(one -> one.subject() == Subject.LOST_RECORDS)) {
+        check(new Expectation("by default", Subject.LOST_RECORDS, "", "0"));
+      }
       return;
     }
     for (int i = 0; i < env.loads().size(); i++) {

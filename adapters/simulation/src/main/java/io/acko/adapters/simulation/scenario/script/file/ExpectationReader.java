@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario.script.file;
 
 import io.acko.adapters.simulation.scenario.script.Expectation;
 import io.acko.adapters.simulation.scenario.script.Expectation.Subject;
+import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
@@ -90,8 +91,21 @@ final class ExpectationReader {
       return;
     }
     for (String reason : events.value().asMap().entries().keySet()) {
-      add(events.child(reason), Subject.EVENTS, reason, ExpectationReader::count);
+      add(events.child(reason), Subject.EVENTS, reason, one -> eventCount(reason, one));
     }
+  }
+
+  /** A misspelled reason would always meet a count of 0. */
+  private static Optional<String> eventCount(String reason, ScriptValue part) {
+    Optional<String> count = count(part);
+    if (count.equals(Optional.of("0")) && !EventReasons.ALL.contains(reason)) {
+      part.error(
+          "is the count of an unknown event reason"
+              + SpellingSuggestions.hint(reason, EventReasons.ALL),
+          "use a reason that the operator emits");
+      return Optional.empty();
+    }
+    return count;
   }
 
   private void add(
