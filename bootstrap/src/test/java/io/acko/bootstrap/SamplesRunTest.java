@@ -7,6 +7,7 @@ import io.acko.adapters.crd.schema.SchemaDefaults;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.api.SimulatedCluster;
 import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
 import io.acko.domain.ExternalTestFiles;
 import io.acko.domain.admission.AdmissionOperation;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that every sample becomes ready.
@@ -38,10 +41,22 @@ import org.junit.jupiter.api.Test;
 class SamplesRunTest {
   private static final String COMPLETED = ClusterPhase.COMPLETED.text();
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("ownSamples")
   @Tag("F182")
-  void ownSamplesBecomeReady() throws IOException, InvalidYamlException {
-    assertThat(outcomes(Path.of("samples")).values()).isNotEmpty().containsOnly(COMPLETED);
+  void ownSamplesBecomeReady(Path sample) {
+    SimulatedCluster.fromFile(sample)
+        .run(cluster -> assertThat(cluster.start().phase()).isEqualTo(ClusterPhase.COMPLETED));
+  }
+
+  static List<Path> ownSamples() throws IOException, InvalidYamlException {
+    List<Path> samples = new ArrayList<>();
+    for (Path file : files(Path.of("samples"))) {
+      if (resources(file).stream().anyMatch(SamplesRunTest::isCluster)) {
+        samples.add(file);
+      }
+    }
+    return samples;
   }
 
   // Two of ACKO's templates need host volumes.
@@ -65,7 +80,7 @@ class SamplesRunTest {
     Map<String, String> outcomes = new TreeMap<>();
     List<ParsedResource> all = read(directory);
     for (ParsedResource given : all) {
-      if (given.kind().equals(ValidatedResourceKind.CLUSTER.text())) {
+      if (isCluster(given)) {
         outcomes.put(given.name(), end(given, all));
       }
     }
@@ -75,12 +90,25 @@ class SamplesRunTest {
   private static List<ParsedResource> read(Path directory)
       throws IOException, InvalidYamlException {
     List<ParsedResource> all = new ArrayList<>();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.sorted().toList()) {
-        all.addAll(YamlCodec.read(file.toString(), Files.readString(file)));
-      }
+    for (Path file : files(directory)) {
+      all.addAll(resources(file));
     }
     return all;
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
+    }
+  }
+
+  private static List<ParsedResource> resources(Path file)
+      throws IOException, InvalidYamlException {
+    return YamlCodec.read(file.toString(), Files.readString(file));
+  }
+
+  private static boolean isCluster(ParsedResource resource) {
+    return resource.kind().equals(ValidatedResourceKind.CLUSTER.text());
   }
 
   private static JsonObject values(ParsedResource template) {

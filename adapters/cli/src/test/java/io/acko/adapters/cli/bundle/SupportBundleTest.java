@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.operator.OperatorProcess;
-import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.application.usecase.PlanCluster;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
+@SimulationTest
 class SupportBundleTest {
   private static final ClusterKey KEY = new ClusterKey("data", "memory-3");
   private static final Instant NOON = Instant.parse("2026-01-02T12:00:00Z");
@@ -81,6 +84,8 @@ class SupportBundleTest {
         lastReconcileError: "token: hunter2-j eyJhbGciOiJIUzI1NiJ9.hunter2-k.sig"
         circuitBreaker: {state: Open, message: "-----BEGIN RSA PRIVATE KEY-----\\nhunter2-l"}
       """;
+
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(1);
 
   private static SupportBundle hostile() throws InvalidYamlException {
     return new SupportBundle(
@@ -190,9 +195,12 @@ class SupportBundleTest {
     String text = Files.readString(Path.of("../../bootstrap/samples/memory-3.yaml"));
     JsonObject object = YamlCodec.read("sample", text).getFirst().object();
     ClusterSpec spec = ClusterSpec.read(object.map("spec"));
-    PlanSimulation simulation = new PlanSimulation(KEY, 1);
-    simulation.create(spec.document());
-    OperatorProcess ports = simulation.readOnlyPorts();
+    cluster.spec().override(spec.document());
+    cluster.start();
+    SimulationEnvironment env = cluster.env();
+    OperatorProcess ports =
+        new OperatorProcess(env.engine(), env.kubernetes(), env.aerospike(), () -> false, _ -> {});
+    ports.syncCaches();
     Reading<ChangePreview> preview =
         new PlanCluster(
                 new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
@@ -201,7 +209,7 @@ class SupportBundleTest {
                 ports.infoReader(),
                 ports.commander(),
                 ports.time())
-            .plan(KEY, spec);
+            .plan(SimulationEnvironment.CLUSTER, spec);
     Map<String, String> files =
         new SupportBundle(
                 "1.2.3",
@@ -215,8 +223,8 @@ class SupportBundleTest {
                     Map.of()),
                 preview)
             .files();
-    assertThat(files.get("pods.json")).contains("\"memory-3-0-2\"", "\"ready\"");
-    assertThat(files.get("servers.json")).contains("\"memory-3-0-0\"", "\"membership\"");
+    assertThat(files.get("pods.json")).contains("\"demo-0-2\"", "\"ready\"");
+    assertThat(files.get("servers.json")).contains("\"demo-0-0\"", "\"membership\"");
     assertThat(files.get("objects.json")).contains("StatefulSet");
     assertThat(files.get("plan.txt"))
         .contains("3 of 3 Aerospike nodes responded", "has nothing to do");

@@ -6,12 +6,12 @@ import io.acko.adapters.cli.command.ResourceWatcher.Result;
 import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -20,12 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code acko restart --wait} against the operator on a simulated cluster. */
+@SimulationTest
 class RestartWaiterTest {
   private static final String ID = "cli-1";
   private static final Duration SOON = Duration.ofSeconds(20);
 
-  private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(1), 100, MeshSettings.loaded());
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(1, MeshSettings.loaded());
+  private final SimulationEnvironment env = cluster.env();
   private final StringWriter out = new StringWriter();
   private boolean terminal;
   private boolean unreadable;
@@ -37,7 +38,7 @@ class RestartWaiterTest {
 
     assertThat(result.exitCode()).isZero();
     assertThat(result.message()).contains("demo-0-0, demo-0-1, demo-0-2");
-    assertThat(status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(out.toString())
         .containsSubsequence("pod 1 of 3", "partitions, about", "pod 2 of 3", "pod 3 of 3")
         .doesNotContain("\r", "\033", "[-");
@@ -65,7 +66,7 @@ class RestartWaiterTest {
 
   @Test
   void reportsRestartThatWouldLoseTheLastReplica() {
-    env.user().spec().replicationFactor(1).pvcs(false);
+    cluster.spec().replicationFactor(1).pvcs(false);
 
     assertResult(restart(), 4, "is blocked (LastReplica)");
     assertThat(out.toString())
@@ -76,7 +77,7 @@ class RestartWaiterTest {
   @Test
   void reportsOpenCircuitBreaker() {
     create();
-    env.user().spec().enterprise(true);
+    cluster.spec().enterprise(true);
 
     assertResult(request(), 4, "has an open circuit breaker");
   }
@@ -84,7 +85,7 @@ class RestartWaiterTest {
   @Test
   void reportsPausedCluster() {
     create();
-    env.user().spec().paused(true);
+    cluster.spec().paused(true);
 
     assertResult(request(), 4, "is paused");
   }
@@ -99,7 +100,7 @@ class RestartWaiterTest {
   @Test
   void timeoutNamesAnOperatorThatDoesNotRun() {
     create();
-    env.operator().stop();
+    cluster.stopOperator();
     timeout = SOON;
 
     assertResult(request(), 5, "has not observed the request");
@@ -116,13 +117,7 @@ class RestartWaiterTest {
   @Test
   void reportsCancelledOperation() {
     create();
-    env.engine()
-        .after(
-            SOON,
-            () -> {
-              env.user().spec().withoutOperation();
-              env.user().applySpec();
-            });
+    env.engine().after(SOON, () -> cluster.edit(spec -> spec.withoutOperation()));
 
     assertResult(request(), 1, "cancelled");
   }
@@ -155,28 +150,17 @@ class RestartWaiterTest {
   }
 
   private void create() {
-    env.user().spec().size(3);
-    env.operator().start();
-    env.user().applySpec();
-    assertThat(
-            env.engine()
-                .runUntil(
-                    () -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)),
-                    Duration.ofMinutes(10)))
-        .isTrue();
+    cluster.spec().size(3);
+    cluster.withTimeout(Duration.ofMinutes(10));
+    cluster.create().awaitPhase(ClusterPhase.COMPLETED);
   }
 
   private Result request(String... pods) {
-    env.user().spec().operation("PodRestart", ID, pods);
-    env.user().applySpec();
+    cluster.edit(spec -> spec.operation("PodRestart", ID, pods));
     return new RestartWaiter(ID, new ProgressPrinter(new PrintWriter(out), terminal))
         .await(
-            new ResourceWatcher(this::read, env.engine()::now, env.engine()::run),
+            new ResourceWatcher(this::read, env.engine()::now, cluster::advance),
             Optional.of(timeout));
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
   }
 
   private ReadResult<JsonObject> read() {
@@ -186,7 +170,9 @@ class RestartWaiterTest {
     return env.user()
         .cluster()
         .<ReadResult<JsonObject>>map(
-            one -> new ReadResult.Found<>(one.body().with("status", StatusMapping.write(status()))))
+            one ->
+                new ReadResult.Found<>(
+                    one.body().with("status", StatusMapping.write(cluster.status()))))
         .orElseGet(ReadResult.NotFound::new);
   }
 }

@@ -6,10 +6,11 @@ import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.backup.BackupProcess;
 import io.acko.adapters.simulation.backup.SimulatedBackupStore;
 import io.acko.adapters.simulation.backup.SimulatedJobs;
-import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -23,7 +24,6 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.Category;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Copies;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,27 +42,29 @@ import org.junit.jupiter.params.provider.CsvSource;
  * In each incident, the first five lines of the status give the cause, the risk to data and the
  * action.
  */
+@SimulationTest
 class OnCallTest {
   private static final String POD = "demo-0-1";
+  private static final ObjectKey POD_KEY = new ObjectKey(Kinds.POD, "default", POD);
   private static final String SAFE = "(2 complete copies, only in memory";
   private static final String LAST_COPY = "1 complete copy, only in memory; do not stop demo-0-0)";
   private static final Duration A_WHILE = Duration.ofMinutes(3);
 
-  private final Cluster cluster = new Cluster();
+  private final WhiteBoxCluster cluster = newCluster();
 
   @Test
   void invalidConfiguration() {
-    cluster.start(2).apply(spec -> spec.enterprise(true));
+    create(2);
+    apply(spec -> spec.enterprise(true));
 
-    assertThat(cluster.head())
-        .contains("Degraded", "breaker open", "xdr", SAFE, "correct the spec");
+    assertThat(head()).contains("Degraded", "breaker open", "xdr", SAFE, "correct the spec");
   }
 
   @Test
   void serverRejectsTheConfiguration() {
-    cluster.start(2);
+    create(2);
     cluster
-        .env
+        .env()
         .aerospike()
         .setHosts(
             _ ->
@@ -72,35 +74,34 @@ class OnCallTest {
                     return false;
                   }
                 });
-    cluster.apply(spec -> spec.protoFdMax(20_000));
+    apply(spec -> spec.protoFdMax(20_000));
 
-    assertThat(cluster.head()).contains("directory", SAFE, "correct spec.aerospikeConfig");
+    assertThat(head()).contains("directory", SAFE, "correct spec.aerospikeConfig");
   }
 
   @Test
   void wrongImage() {
-    cluster
-        .start(2)
-        .apply(spec -> spec.image(StoredObject.EMPTY_REGISTRY + "aerospike:ce-8.1.1.1"));
+    create(2);
+    apply(spec -> spec.image(StoredObject.EMPTY_REGISTRY + "aerospike:ce-8.1.1.1"));
 
-    assertThat(cluster.head()).contains("cannot pull image", SAFE, "check the image name");
+    assertThat(head()).contains("cannot pull image", SAFE, "check the image name");
   }
 
   @Test
   void fullNamespace() {
-    cluster.start(2);
+    create(2);
     assertThat(
             cluster
-                .env
+                .env()
                 .aerospike()
-                .through(cluster.pod(), "test")
+                .through(POD_KEY, "test")
                 .orElseThrow()
-                .write("key", "value", cluster.env.engine().now().toEpochMilli()))
+                .write("key", "value", cluster.env().engine().now().toEpochMilli()))
         .isInstanceOf(DataPath.Write.Acked.class);
-    cluster.env.aerospike().mesh().setRecordBytes(760L << 20);
-    cluster.run();
+    cluster.env().aerospike().mesh().setRecordBytes(760L << 20);
+    cluster.advance(A_WHILE);
 
-    assertThat(cluster.head())
+    assertThat(head())
         .contains(
             "Failed", "stop-writes-used-pct", "writes are rejected; 2 complete copies", "data-size")
         .doesNotContain("Completed");
@@ -109,27 +110,26 @@ class OnCallTest {
   @Test
   @Tag("full")
   void canaryWaits() {
-    cluster
-        .start(2)
-        .apply(
-            spec ->
-                overlay(
-                    spec.pullSecret("new"),
-                    "lifecycle",
-                    JsonObject.build().put("canary", true).build()));
+    create(2);
+    apply(
+        spec ->
+            overlay(
+                spec.pullSecret("new"),
+                "lifecycle",
+                JsonObject.build().put("canary", true).build()));
 
-    assertThat(cluster.head()).contains("canary pauses", SAFE, "kubectl annotate");
-    assertThat(cluster.text()).contains("1 of 2 pods done");
+    assertThat(head()).contains("canary pauses", SAFE, "kubectl annotate");
+    assertThat(text()).contains("1 of 2 pods done");
   }
 
   @Test
   @Tag("full")
   void unschedulablePod() {
-    cluster.start(2);
-    cluster.env.kubernetes().setNodes(List.of());
-    cluster.apply(spec -> spec.preflight(false).pullSecret("new"));
+    create(2);
+    cluster.env().kubernetes().setNodes(List.of());
+    apply(spec -> spec.preflight(false).pullSecret("new"));
 
-    assertThat(cluster.head())
+    assertThat(head())
         .contains("Failed", "Unschedulable", LAST_COPY, "provide a Kubernetes node")
         .containsOnlyOnce("revert");
   }
@@ -137,23 +137,17 @@ class OnCallTest {
   @Test
   @Tag("full")
   void deadMachineLeavesOneCopyUntilMigrationsEnd() {
-    cluster.env.user().spec().pvcs(true);
-    cluster.start(3);
-    cluster.env.aerospike().kill(cluster.pod());
-    cluster.env.kubernetes().failNodeOf(cluster.pod(), Duration.ofHours(1));
-    cluster
-        .env
-        .engine()
-        .runUntil(
-            () ->
-                cluster.status().copies().get("test") instanceof Copies.Counted copies
-                    && copies.complete() == 1,
-            A_WHILE);
-    assertThat(cluster.head())
-        .contains("Degraded", "1 complete copy, on PVCs; do not stop demo-0-");
+    cluster.spec().pvcs(true);
+    create(3);
+    cluster.failNode(POD);
+    cluster.await(
+        () ->
+            cluster.status().copies().get("test") instanceof Copies.Counted copies
+                && copies.complete() == 1);
+    assertThat(head()).contains("Degraded", "1 complete copy, on PVCs; do not stop demo-0-");
 
-    cluster.run();
-    assertThat(cluster.head())
+    cluster.advance(A_WHILE);
+    assertThat(head())
         .contains(
             "Degraded",
             "Kubernetes node host-",
@@ -164,31 +158,24 @@ class OnCallTest {
   @Test
   @Tag("full")
   void readyPodThatLeftAndDoesNotRespondMayHaveWrites() {
-    cluster.start(3);
-    cluster.env.aerospike().kill(cluster.pod());
-    cluster.env.kubernetes().failNodeOf(cluster.pod(), Duration.ofHours(1));
-    cluster
-        .env
-        .engine()
-        .runUntil(
-            () ->
-                cluster.status().copies().get("test") instanceof Copies.Counted copies
-                    && copies.complete() == 1,
-            A_WHILE);
-    assertThat(cluster.head()).contains("do not stop demo-0-0, demo-0-1, demo-0-2");
+    create(3);
+    cluster.failNode(POD);
+    cluster.await(
+        () ->
+            cluster.status().copies().get("test") instanceof Copies.Counted copies
+                && copies.complete() == 1);
+    assertThat(head()).contains("do not stop demo-0-0, demo-0-1, demo-0-2");
 
-    cluster
-        .env
-        .engine()
-        .runUntil(() -> cluster.status().copies().get("test") instanceof Copies.Unknown, A_WHILE);
-    assertThat(cluster.head()).contains(POD + " may be running outside the cluster");
+    cluster.await(() -> cluster.status().copies().get("test") instanceof Copies.Unknown);
+    assertThat(head()).contains(POD + " may be running outside the cluster");
   }
 
   @Test
   void crashedPod() {
-    cluster.start(2).crash();
+    create(2);
+    crashLoop(cluster);
 
-    assertThat(cluster.head())
+    assertThat(head())
         .contains(
             "Failed", "exit code 1", LAST_COPY, "kubectl logs demo-0-1 -n default --previous");
   }
@@ -196,27 +183,18 @@ class OnCallTest {
   @Test
   @Tag("full")
   void networkCut() {
-    cluster.start(3);
-    cluster
-        .env
-        .aerospike()
-        .mesh()
-        .cutOff(
-            cluster.env.aerospike().server(cluster.pod()).orElseThrow(),
-            cluster.env.engine().now().plus(A_WHILE).plusSeconds(10).toEpochMilli());
-    cluster.run();
+    create(3);
+    cluster.isolatePod(POD, A_WHILE.plusSeconds(10));
+    cluster.advance(A_WHILE);
 
-    assertThat(cluster.head())
+    assertThat(head())
         .contains(
             POD + " is not in one Aerospike cluster",
             "the cluster is split; do not stop any pod",
             "check the network");
 
-    cluster
-        .env
-        .engine()
-        .runUntil(() -> cluster.status().problem(Category.MEMBER).isEmpty(), A_WHILE);
-    assertThat(cluster.head()).contains("unmerged writes; do not stop any pod");
+    cluster.await(() -> cluster.status().problem(Category.MEMBER).isEmpty());
+    assertThat(head()).contains("unmerged writes; do not stop any pod");
   }
 
   @ParameterizedTest
@@ -226,7 +204,9 @@ class OnCallTest {
   })
   @Tag("full")
   void backupFails(FailureReason reason, String action) {
-    SimulationEnvironment env = cluster.start(2).env;
+    cluster.withBackups();
+    create(2);
+    SimulationEnvironment env = cluster.env();
     SimulatedBackupStore store = new SimulatedBackupStore();
     store.setOutage(Optional.of(reason));
     var _ =
@@ -239,28 +219,37 @@ class OnCallTest {
         JsonObject.of("clusterName", "demo")
             .with("destination", JsonObject.of("s3", JsonObject.of("bucket", "backups")));
     var _ = env.kubernetes().store().create(StoreWriter.USER, key, key.with(spec));
-    env.engine().run(Duration.ofMinutes(15));
+    cluster.advance(Duration.ofMinutes(15));
 
-    assertThat(cluster.head()).contains(reason.text(), SAFE, "no completed backup", action);
+    assertThat(head()).contains(reason.text(), SAFE, "no completed backup", action);
   }
 
   @Test
   void healthyClusterShowsItsCopiesAndItsSeed() {
-    cluster.env.user().spec().port(3100).replicationFactor(3);
+    cluster.spec().port(3100).replicationFactor(3);
+    create(3);
 
-    assertThat(cluster.start(3).head()).contains("Healthy", "3 complete copies");
-    assertThat(cluster.text()).contains("demo.default.svc:3100");
+    assertThat(head()).contains("Healthy", "3 complete copies");
+    assertThat(text()).contains("demo.default.svc:3100");
   }
 
   @Test
   @Tag("full")
   void listsTheWorstClusterFirst() {
-    JsonObject healthy = cluster.start(2).resource("a-healthy");
-    JsonObject rejected = cluster.apply(spec -> spec.enterprise(true)).resource("b-rejected");
-    Cluster persistent = new Cluster();
-    persistent.env.user().spec().pvcs(true);
-    JsonObject lastOnPvc = persistent.start(2).crash().resource("c-pvc");
-    JsonObject lastInMemory = cluster.crash().resource("d-memory");
+    create(2);
+    JsonObject healthy = resource(cluster, "a-healthy");
+    apply(spec -> spec.enterprise(true));
+    JsonObject rejected = resource(cluster, "b-rejected");
+    crashLoop(cluster);
+    JsonObject lastInMemory = resource(cluster, "d-memory");
+    WhiteBoxCluster persistent = newCluster();
+    persistent.spec().pvcs(true).size(2);
+    persistent.run(
+        _ -> {
+          persistent.create().advance(A_WHILE);
+          crashLoop(persistent);
+        });
+    JsonObject lastOnPvc = resource(persistent, "c-pvc");
     StringWriter out = new StringWriter();
 
     new ClusterListPrinter(List.of(healthy, rejected, lastOnPvc, lastInMemory))
@@ -274,66 +263,52 @@ class OnCallTest {
     return spec.override(spec.build().with(field, value));
   }
 
-  private static final class Cluster {
-    final SimulationEnvironment env =
-        new SimulationEnvironment(new Seed(7), 1, MeshSettings.loaded());
+  private static WhiteBoxCluster newCluster() {
+    WhiteBoxCluster cluster = new WhiteBoxCluster(7, MeshSettings.loaded());
+    cluster.withTimeout(A_WHILE);
+    return cluster;
+  }
 
-    Cluster start(int size) {
-      env.operator().start();
-      return apply(spec -> spec.size(size));
-    }
+  private void create(int size) {
+    cluster.spec().size(size);
+    cluster.create().advance(A_WHILE);
+  }
 
-    Cluster apply(UnaryOperator<SpecBuilder> edit) {
-      var _ = edit.apply(env.user().spec());
-      env.user().applySpec();
-      run();
-      return this;
-    }
+  private void apply(Consumer<SpecBuilder> change) {
+    cluster.edit(change).advance(A_WHILE);
+  }
 
-    Cluster crash() {
-      env.kubernetes().setStartupCheck(_ -> Optional.of(ContainerExit.ERROR));
-      env.kubernetes().crash(pod());
-      run();
-      return this;
-    }
+  private static void crashLoop(WhiteBoxCluster cluster) {
+    cluster.env().kubernetes().setStartupCheck(_ -> Optional.of(ContainerExit.ERROR));
+    cluster.crashPod(POD).advance(A_WHILE);
+  }
 
-    void run() {
-      env.engine().run(A_WHILE);
-    }
+  private static JsonObject resource(WhiteBoxCluster cluster, String name) {
+    return cluster
+        .env()
+        .user()
+        .cluster()
+        .orElseThrow()
+        .body()
+        .overlaidBy(JsonObject.of("metadata", JsonObject.of("name", name)))
+        .with("status", StatusMapping.write(cluster.status()));
+  }
 
-    ObjectKey pod() {
-      return new ObjectKey(Kinds.POD, "default", POD);
-    }
+  private String text() {
+    ClusterReport report =
+        new ClusterReport(
+            resource(cluster, "demo"),
+            new Reading.Known<>(List.of()),
+            new Reading.Known<>(List.of()),
+            new Reading.Known<>(Map.of()),
+            Map.of());
+    StringWriter out = new StringWriter();
+    new StatusPrinter(report, cluster.env().engine().now(), /* wide= */ false)
+        .print(new TextWriter(new PrintWriter(out), 100));
+    return out.toString();
+  }
 
-    ClusterStatus status() {
-      return env.user().cluster().orElseThrow().clusterStatus();
-    }
-
-    JsonObject resource(String name) {
-      return env.user()
-          .cluster()
-          .orElseThrow()
-          .body()
-          .overlaidBy(JsonObject.of("metadata", JsonObject.of("name", name)))
-          .with("status", StatusMapping.write(status()));
-    }
-
-    String text() {
-      ClusterReport report =
-          new ClusterReport(
-              resource("demo"),
-              new Reading.Known<>(List.of()),
-              new Reading.Known<>(List.of()),
-              new Reading.Known<>(Map.of()),
-              Map.of());
-      StringWriter out = new StringWriter();
-      new StatusPrinter(report, env.engine().now(), /* wide= */ false)
-          .print(new TextWriter(new PrintWriter(out), 100));
-      return out.toString();
-    }
-
-    String head() {
-      return text().lines().limit(5).map(String::strip).collect(Collectors.joining(" "));
-    }
+  private String head() {
+    return text().lines().limit(5).map(String::strip).collect(Collectors.joining(" "));
   }
 }

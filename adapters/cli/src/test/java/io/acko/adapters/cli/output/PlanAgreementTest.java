@@ -3,7 +3,8 @@ package io.acko.adapters.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.SimulatedLease;
 import io.acko.adapters.simulation.scenario.ClientLoad;
@@ -25,7 +26,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.io.PrintWriter;
@@ -42,20 +42,21 @@ import org.junit.jupiter.api.Test;
  * does.
  */
 @Tag("full")
+@SimulationTest
 class PlanAgreementTest {
   private static final long DATA_SIZE = 1L << 30;
   private static final int RECORDS = 2000;
   private static final String IMAGE = "aerospike:ce-8.1.2.0";
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 300);
-  private final SpecBuilder spec = env.user().spec();
-  private final SimulatedClient client =
-      new ClientLoad(env, "test", RECORDS, TIMEOUT, "load").client();
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(7);
+  private final SimulationEnvironment env = cluster.env();
+  private final SpecBuilder spec = cluster.spec();
+  private final SimulatedClient client = cluster.client().client();
 
   @Test
   void restartThatFitsHasAFigureForEachStep() {
-    start(3, 30);
+    createFilled(3, 30);
     spec.image(IMAGE);
 
     List<Assessment> steps = requireCompletion().forecast().steps().known().orElseThrow();
@@ -69,7 +70,7 @@ class PlanAgreementTest {
 
   @Test
   void verdictOfARestartSaysThatSchedulingIsNotChecked() {
-    start(3, 30);
+    createFilled(3, 30);
     assertThat(printed(plan())).contains("would proceed").doesNotContain("quotas");
 
     spec.image(IMAGE);
@@ -80,7 +81,7 @@ class PlanAgreementTest {
 
   @Test
   void restartWithoutRoomHoldsMigrations() {
-    start(3, 55);
+    createFilled(3, 55);
     spec.image(IMAGE);
     ChangePreview preview = plan();
     PlanDocument document = new PlanDocument();
@@ -105,7 +106,7 @@ class PlanAgreementTest {
 
   @Test
   void restartThatOnlyJustFitsHoldsMigrationsToo() {
-    start(3, 45);
+    createFilled(3, 45);
     spec.image(IMAGE);
 
     RolloutForecast forecast = requireCompletion().forecast();
@@ -117,7 +118,7 @@ class PlanAgreementTest {
   @Test
   void refillUnderAHoldLeavesOneCopy() {
     spec.pvcs(true).refill(true);
-    start(3, 55, JsonObject.build().put("filesize", DATA_SIZE).build());
+    createFilled(3, 55, JsonObject.build().put("filesize", DATA_SIZE).build());
     spec.image(IMAGE);
 
     assertThat(plan().forecast().holds())
@@ -134,7 +135,7 @@ class PlanAgreementTest {
 
   @Test
   void restartWithoutRoomWaitsIfHoldsAreForbidden() {
-    start(3, 50);
+    createFilled(3, 50);
     spec.image(IMAGE);
     forbidHolds();
 
@@ -146,14 +147,14 @@ class PlanAgreementTest {
 
   @Test
   void newPodsComeBeforeRestarts() {
-    start(3, 50);
+    createFilled(3, 50);
     spec.image(IMAGE).size(4);
     requireCompletion();
   }
 
   @Test
   void limitIsRaisedBeforeRestarts() {
-    start(3, 50);
+    createFilled(3, 50);
     spec.image(IMAGE)
         .storageEngine(engine(DATA_SIZE).with("stop-writes-used-pct", JsonValue.of(85)));
     requireCompletion();
@@ -161,7 +162,7 @@ class PlanAgreementTest {
 
   @Test
   void onlyTheSecondRemovalWaits() {
-    start(4, 38);
+    createFilled(4, 38);
     spec.size(2);
     ChangePreview preview = plan();
 
@@ -183,14 +184,14 @@ class PlanAgreementTest {
 
   @Test
   void restartsMakeRoomForRemovals() {
-    start(4, 38);
+    createFilled(4, 38);
     spec.size(2).storageEngine(engine(2 * DATA_SIZE));
     requireCompletion();
   }
 
   @Test
   void thirdReplicaWithoutRoomWaits() {
-    start(3, 50);
+    createFilled(3, 50);
     spec.replicationFactor(3);
     requireWait(Reason.INSUFFICIENT_CAPACITY, "");
   }
@@ -198,10 +199,12 @@ class PlanAgreementTest {
   @Test
   void lowerEvictionThresholdCouldLoseData() {
     spec.override(evictingAt(60));
-    start(3, 30);
-    client.write("expired", "value", env.engine().now().toEpochMilli(), Duration.ofSeconds(1));
+    createFilled(3, 30);
+    // The final audit would take an expired record for a lost one.
+    SimulatedClient unaudited = new ClientLoad(env, "test", 1, TIMEOUT, "expired").client();
+    unaudited.write("expired", "value", env.engine().now().toEpochMilli(), Duration.ofSeconds(1));
     client.write("expiring", "value", env.engine().now().toEpochMilli(), Duration.ofDays(1));
-    env.engine().run(Duration.ofMinutes(2));
+    cluster.advance(Duration.ofMinutes(2));
     spec.override(evictingAt(6));
 
     assertThat(plan().verdict()).isEqualTo(PlanVerdict.COULD_LOSE_DATA);
@@ -211,14 +214,14 @@ class PlanAgreementTest {
 
   @Test
   void limitThatIsRaisedTooLittleWaits() {
-    start(2, 76);
+    createFilled(2, 76);
     spec.storageEngine(engine(DATA_SIZE).with("stop-writes-used-pct", JsonValue.of(72)));
     requireWait(Reason.STOP_WRITES, "demo-0-1");
   }
 
   @Test
   void restartOfFullNodeGivesUpService() {
-    start(3, 74);
+    createFilled(3, 74);
     spec.storageEngine(engine(4 * DATA_SIZE));
     forbidHolds();
 
@@ -230,14 +233,14 @@ class PlanAgreementTest {
   @Test
   void restartOfOnlyReplicaWaits() {
     spec.replicationFactor(1);
-    start(2, 10);
+    createFilled(2, 10);
     spec.image(IMAGE);
     requireWait(Reason.LAST_REPLICA, "demo-0-1");
   }
 
   @Test
   void canaryWaits() {
-    start(2, 10);
+    createFilled(2, 10);
     spec.override(
         spec.image(IMAGE).build().with("lifecycle", JsonObject.of("canary", JsonValue.of(true))));
     requireWait(Reason.AWAITING_CANARY_APPROVAL, "demo-0-0");
@@ -247,15 +250,14 @@ class PlanAgreementTest {
     spec.override(spec.build().with("lifecycle", JsonObject.of("maxMigrationHold", "0s")));
   }
 
-  private void start(int size, int percentFull) {
-    start(size, percentFull, engine(DATA_SIZE));
+  private void createFilled(int size, int percentFull) {
+    createFilled(size, percentFull, engine(DATA_SIZE));
   }
 
-  private void start(int size, int percentFull, JsonObject engine) {
+  private void createFilled(int size, int percentFull, JsonObject engine) {
     spec.size(size).storageEngine(engine);
-    env.operator().start();
-    env.user().applySpec();
-    assertThat(env.engine().runUntil(this::isComplete, TIMEOUT)).isTrue();
+    cluster.withTimeout(TIMEOUT);
+    cluster.create().awaitPhase(ClusterPhase.COMPLETED);
 
     for (int key = 0; key < RECORDS; key++) {
       client.write("key-" + key, "value", env.engine().now().toEpochMilli());
@@ -263,24 +265,20 @@ class PlanAgreementTest {
     env.aerospike()
         .mesh()
         .setRecordBytes(DATA_SIZE * size * percentFull / 100 / RECORDS / spec.replicationFactor());
-    env.engine().run(Duration.ofMinutes(2));
+    cluster.advance(Duration.ofMinutes(2));
   }
 
   private ChangePreview requireCompletion() {
     ChangePreview preview = plan();
-    env.user().applySpec();
+    cluster.edit(_ -> {});
     AtomicBoolean held = new AtomicBoolean();
-    boolean completed =
-        env.engine()
-            .runUntil(
-                () -> {
-                  held.compareAndSet(false, status().problem(Reason.MIGRATIONS_HELD).isPresent());
-                  return isComplete();
-                },
-                TIMEOUT);
-    assertThat(completed)
-        .as(() -> status().phaseReason() + "; planned: " + preview.forecast().waits())
-        .isTrue();
+    cluster.await(
+        () -> {
+          held.compareAndSet(false, cluster.status().problem(Reason.MIGRATIONS_HELD).isPresent());
+          return cluster.phase() == ClusterPhase.COMPLETED
+              && cluster.status().observedGeneration()
+                  == env.user().cluster().orElseThrow().generation();
+        });
     assertThat(preview.forecast().waits()).isEmpty();
     assertThat(preview.verdict()).isEqualTo(PlanVerdict.WOULD_PROCEED);
     assertThat(!preview.forecast().holds().isEmpty()).as("planned a hold").isEqualTo(held.get());
@@ -289,11 +287,9 @@ class PlanAgreementTest {
 
   private void requireWait(Reason reason, String pod) {
     ChangePreview preview = plan();
-    env.user().applySpec();
-    assertThat(env.engine().runUntil(() -> status().problem(reason).isPresent(), TIMEOUT))
-        .as(() -> status().phaseReason())
-        .isTrue();
-    Problem reported = status().problem(reason).orElseThrow();
+    cluster.edit(_ -> {});
+    cluster.await(() -> cluster.status().problem(reason).isPresent());
+    Problem reported = cluster.status().problem(reason).orElseThrow();
     assertThat(reported.subject()).isEqualTo(pod);
     assertThat(preview.forecast().waits()).first().matches(reported::isSameAs);
     assertThat(preview.verdict()).isIn(PlanVerdict.WOULD_WAIT, PlanVerdict.COULD_LOSE_DATA);
@@ -309,7 +305,7 @@ class PlanAgreementTest {
     OperatorProcess ports =
         new OperatorProcess(
             env.engine(), env.kubernetes(), env.aerospike(), new SimulatedLease(), _ -> {});
-    env.engine().run(Duration.ofSeconds(1));
+    cluster.advance(Duration.ofSeconds(1));
     return new PlanCluster(
             new ReconcilePlanner("tested", CircuitBreakerConfig.DEFAULT),
             ports.observer(),
@@ -336,14 +332,5 @@ class PlanAgreementTest {
 
   private static JsonObject engine(long bytes) {
     return JsonObject.build().put("data-size", bytes).build();
-  }
-
-  private boolean isComplete() {
-    return status().phase().equals(Optional.of(ClusterPhase.COMPLETED))
-        && status().observedGeneration() == env.user().cluster().orElseThrow().generation();
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
   }
 }
