@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -19,8 +20,10 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -119,21 +122,31 @@ class BackupFaultsTest {
 
   @Test
   void restoreDoesNotBelieveAJobThatOverstatesItsCount() {
-    BackupFixture fixture =
-        BackupFixture.withBackup(
-            new JobBug(UnaryOperator.identity(), BackupFaultsTest::overstated));
+    WhiteBoxCluster cluster = BackupFixture.newCluster();
+    JobBug bug = new JobBug(UnaryOperator.identity(), BackupFaultsTest::overstated);
 
-    fixture.awaitReason(
-        fixture.restoreNewest("one"), "RetryPending: Namespace test has only 40 of the 41");
+    cluster.run(
+        _ -> {
+          BackupFixture fixture = BackupFixture.withBackup(cluster, bug);
+          fixture.awaitReason(
+              fixture.restoreNewest("one"), "RetryPending: Namespace test has only 40 of the 41");
+        });
+  }
+
+  private static List<String> violations(
+      Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
+    WhiteBoxCluster cluster = BackupFixture.newCluster();
+    BackupFixture fixture =
+        workload == Workload.RESTORE
+            ? BackupFixture.withBackup(cluster, bug)
+            : BackupFixture.withRecords(cluster, bug);
+    List<String> violations = new ArrayList<>();
+    cluster.run(_ -> violations.addAll(sweep(fixture, workload, fault)));
+    return violations;
   }
 
   /** Runs the workload once for each write, until the first run that violates an invariant. */
-  private static List<String> violations(
-      Workload workload, Fault fault, UnaryOperator<JobRepository> bug) {
-    BackupFixture fixture =
-        workload == Workload.RESTORE
-            ? BackupFixture.withBackup(bug)
-            : BackupFixture.withRecords(bug);
+  private static List<String> sweep(BackupFixture fixture, Workload workload, Fault fault) {
     AtomicInteger remaining = inject(fixture, fault);
     for (int write = 1; ; write++) {
       remaining.set(write);
@@ -142,7 +155,7 @@ class BackupFaultsTest {
         case RESTORE -> restore(fixture);
         case RETENTION -> applyRetention(fixture);
       }
-      fixture.await(
+      fixture.cluster.await(
           () ->
               fixture.objects.list(Kinds.JOB).isEmpty()
                   && fixture.objects.list(Kinds.JOB_POD).isEmpty());
@@ -160,8 +173,8 @@ class BackupFaultsTest {
   /** Reuses the cluster, because starting one takes longer than a run. */
   private static void reset(BackupFixture fixture, Workload workload) {
     Stream.of(BackupKind.values()).forEach(kind -> fixture.deleteAll(kind.kind()));
-    fixture.engine.run(Duration.ofSeconds(15));
-    fixture.awaitCluster();
+    fixture.cluster.advance(Duration.ofSeconds(15));
+    fixture.cluster.awaitPhase(ClusterPhase.COMPLETED);
     if (workload == Workload.RESTORE) {
       fixture.deleteRecords();
     } else {
@@ -174,7 +187,8 @@ class BackupFaultsTest {
     AtomicInteger remaining = new AtomicInteger();
     if (fault == Fault.LOSE_RESPONSE) {
       fixture
-          .env
+          .cluster
+          .env()
           .kubernetes()
           .api()
           .add(
@@ -203,7 +217,7 @@ class BackupFaultsTest {
   private static void killServer(BackupFixture fixture) {
     if (fixture.objects.list(BackupKind.RESTORE.kind()).stream()
         .noneMatch(one -> fixture.status(one.key(), "phase").equals("Completed"))) {
-      fixture.env.kubernetes().crash(fixture.env.user().pods().getLast().key());
+      fixture.cluster.env().kubernetes().crash(fixture.cluster.env().user().pods().getLast().key());
     }
   }
 
@@ -218,14 +232,15 @@ class BackupFaultsTest {
     List<String> old = List.of("20200101T000000Z-hourly-1", "20200102T000000Z-hourly-2");
     old.forEach(id -> fixture.addBackup(id, "owner.default.hourly"));
     ObjectKey schedule = fixture.schedule();
-    int minute = fixture.engine.now().plusSeconds(61).atZone(ZoneOffset.UTC).getMinute();
+    int minute =
+        fixture.cluster.env().engine().now().plusSeconds(61).atZone(ZoneOffset.UTC).getMinute();
     fixture.patch(schedule, "{\"spec\":{\"schedule\":\"" + minute + " * * * *\"}}");
-    fixture.await(() -> !fixture.store.complete().contains(old.getFirst()));
+    fixture.cluster.await(() -> !fixture.store.complete().contains(old.getFirst()));
     fixture.require(
         !fixture.store.complete().getLast().equals(old.getLast()),
         "a backup was deleted before a newer one");
-    fixture.await(() -> !fixture.store.directories().containsKey(old.getFirst()));
-    fixture.await(() -> fixture.status(schedule, "activeJob").isEmpty());
+    fixture.cluster.await(() -> !fixture.store.directories().containsKey(old.getFirst()));
+    fixture.cluster.await(() -> fixture.status(schedule, "activeJob").isEmpty());
     fixture.require(fixture.store.complete().size() == 2, "the store does not have two backups");
     fixture.require(
         fixture.objects.list(BackupKind.BACKUP.kind()).size() == 1,

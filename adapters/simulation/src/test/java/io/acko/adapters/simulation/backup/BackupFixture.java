@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -52,36 +52,48 @@ final class BackupFixture {
   private static final String NAMESPACE = "test";
   private static final Duration TIMEOUT = Duration.ofHours(1);
 
-  final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100);
-  final SimulationEngine engine = env.engine();
-  final ObjectStore objects = env.kubernetes().store();
+  final WhiteBoxCluster cluster;
+  final ObjectStore objects;
   final SimulatedBackupStore store = new SimulatedBackupStore();
   final Set<String> violations = new TreeSet<>();
 
+  private final SimulationEnvironment env;
+  private final SimulationEngine engine;
   private final UnaryOperator<JobRepository> bug;
   private BackupProcess process;
 
-  BackupFixture(UnaryOperator<JobRepository> bug, boolean persistent) {
+  private BackupFixture(
+      WhiteBoxCluster cluster, UnaryOperator<JobRepository> bug, boolean persistent) {
+    this.cluster = cluster;
+    env = cluster.env();
+    engine = env.engine();
+    objects = env.kubernetes().store();
     this.bug = bug;
     var _ = new SimulatedJobs(engine, objects, env.aerospike(), store, KEYS);
     objects.listen(this::check);
     process = startProcess();
-    env.user().spec().size(2).replicationFactor(1).pvcs(persistent);
-    env.operator().start();
-    createCluster();
+    cluster.spec().size(2).replicationFactor(1).pvcs(persistent);
+    cluster.create().awaitPhase(ClusterPhase.COMPLETED);
+  }
+
+  /** Returns a cluster for {@link #withRecords} or {@link #withBackup}, which create it. */
+  static WhiteBoxCluster newCluster() {
+    WhiteBoxCluster cluster = new WhiteBoxCluster(1).withBackups();
+    cluster.withTimeout(TIMEOUT.multipliedBy(2));
+    return cluster;
   }
 
   /** Returns a cluster whose records survive a restart. */
-  static BackupFixture withRecords(UnaryOperator<JobRepository> bug) {
-    BackupFixture fixture = new BackupFixture(bug, true);
+  static BackupFixture withRecords(WhiteBoxCluster cluster, UnaryOperator<JobRepository> bug) {
+    BackupFixture fixture = new BackupFixture(cluster, bug, true);
     KEYS.forEach(key -> fixture.write(key, key));
-    fixture.engine.run(Duration.ofSeconds(10));
+    cluster.advance(Duration.ofSeconds(10));
     return fixture;
   }
 
   /** Returns an empty cluster that loses records in a restart, and a store with a backup. */
-  static BackupFixture withBackup(UnaryOperator<JobRepository> bug) {
-    BackupFixture fixture = new BackupFixture(bug, false);
+  static BackupFixture withBackup(WhiteBoxCluster cluster, UnaryOperator<JobRepository> bug) {
+    BackupFixture fixture = new BackupFixture(cluster, bug, false);
     fixture.addBackup("20200101T000000Z-old-1", "owner.none");
     return fixture;
   }
@@ -95,20 +107,6 @@ final class BackupFixture {
             id,
             new SimulatedBackupStore.Directory(
                 owner, new TreeMap<>(Map.of(NAMESPACE, records)), true));
-  }
-
-  void createCluster() {
-    env.user().applySpec();
-    awaitCluster();
-  }
-
-  void awaitCluster() {
-    await(
-        () ->
-            env.user()
-                .cluster()
-                .flatMap(one -> one.clusterStatus().phase())
-                .equals(Optional.of(ClusterPhase.COMPLETED)));
   }
 
   private BackupProcess startProcess() {
@@ -223,14 +221,10 @@ final class BackupFixture {
     assertThat(ready(key)).startsWith(reason);
   }
 
-  void await(SimulationEngine.Condition condition) {
-    assertThat(engine.runUntil(condition, TIMEOUT.multipliedBy(2))).isTrue();
-  }
-
   /** Lets time pass, and returns the number of changes to any object. */
   long changesWithin(Duration time) {
     long before = objects.version();
-    engine.run(time);
+    cluster.advance(time);
     return objects.version() - before;
   }
 

@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -13,8 +15,8 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -23,17 +25,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups, restores and schedules against the simulated cluster, one behaviour at a time. */
+@SimulationTest
 class BackupScenarioTest {
 
   private static final Duration HOURS = Duration.ofHours(5);
   private static final String OLD = "20200101T000000Z-old-1";
 
-  private static BackupFixture withRecords() {
-    return BackupFixture.withRecords(UnaryOperator.identity());
+  private final WhiteBoxCluster cluster = BackupFixture.newCluster();
+
+  private BackupFixture withRecords() {
+    return BackupFixture.withRecords(cluster, UnaryOperator.identity());
   }
 
-  private static BackupFixture withBackup() {
-    return BackupFixture.withBackup(UnaryOperator.identity());
+  private BackupFixture withBackup() {
+    return BackupFixture.withBackup(cluster, UnaryOperator.identity());
   }
 
   @Test
@@ -45,12 +50,12 @@ class BackupScenarioTest {
     fixture.await(restore, BackupPhase.FAILED);
     assertThat(fixture.status(backup, "backup", "records")).isEqualTo("40");
 
-    fixture.env.user().deleteCluster();
-    fixture.await(fixture.env.user()::isGone);
+    cluster.env().user().deleteCluster();
+    cluster.await(cluster.env().user()::isGone);
     fixture.deleteAll(Kinds.PVC);
     fixture.force(restore);
     fixture.awaitReason(restore, "ClusterNotFound");
-    fixture.createCluster();
+    cluster.edit(_ -> {}).awaitPhase(ClusterPhase.COMPLETED);
     fixture.await(restore, BackupPhase.COMPLETED);
 
     assertThat(fixture.ready(restore)).contains("40 records written");
@@ -65,7 +70,7 @@ class BackupScenarioTest {
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     ObjectKey backup = fixture.backup("one");
     fixture.await(backup, BackupPhase.FAILED);
-    fixture.engine.run(Duration.ofMinutes(1));
+    cluster.advance(Duration.ofMinutes(1));
     fixture.killOperator();
 
     assertThat(fixture.changesWithin(HOURS)).isZero();
@@ -79,7 +84,7 @@ class BackupScenarioTest {
     assertThat(fixture.status(backup, "attempts")).isEqualTo("2");
     assertThat(fixture.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile"))
         .isEmpty();
-    fixture.engine.run(Duration.ofMinutes(1));
+    cluster.advance(Duration.ofMinutes(1));
     assertThat(fixture.changesWithin(HOURS)).isZero();
   }
 
@@ -89,11 +94,11 @@ class BackupScenarioTest {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     ObjectKey backup = fixture.backup("one");
-    Instant start = fixture.engine.now();
+    Duration start = cluster.elapsed();
     fixture.await(backup, BackupPhase.FAILED);
 
     assertThat(fixture.status(backup, "attempts")).isEqualTo("10");
-    assertThat(Duration.between(start, fixture.engine.now())).isGreaterThan(Duration.ofMinutes(8));
+    assertThat(cluster.elapsed().minus(start)).isGreaterThan(Duration.ofMinutes(8));
     assertThat(fixture.warnings(backup))
         .containsExactlyInAnyOrder("AttemptFailed", "StoreUnavailable");
   }
@@ -131,8 +136,8 @@ class BackupScenarioTest {
   @Tag("full")
   void rejectedJobIsExplainedInTheStatus() {
     BackupFixture fixture = withRecords();
-    fixture
-        .env
+    cluster
+        .env()
         .kubernetes()
         .api()
         .add(
@@ -160,10 +165,10 @@ class BackupScenarioTest {
   @Tag("full")
   void backupWaitsWhileAServerIsDown() {
     BackupFixture fixture = withRecords();
-    ObjectKey pod = fixture.env.user().pods().getLast().key();
-    fixture.env.kubernetes().failNodeOf(pod, Duration.ofMinutes(4));
-    fixture.env.aerospike().kill(pod);
-    fixture.engine.run(Duration.ofSeconds(10));
+    ObjectKey pod = cluster.env().user().pods().getLast().key();
+    cluster.env().kubernetes().failNodeOf(pod, Duration.ofMinutes(4));
+    cluster.env().aerospike().kill(pod);
+    cluster.advance(Duration.ofSeconds(10));
     ObjectKey backup = fixture.backup("one");
     fixture.awaitReason(backup, "WaitingForCluster");
     fixture.await(backup, BackupPhase.COMPLETED);
@@ -252,12 +257,12 @@ class BackupScenarioTest {
   void partlyRestoredClusterIsNotBackedUp() {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
-    fixture.await(() -> fixture.read(BackupFixture.KEYS.getFirst()).isPresent());
+    cluster.await(() -> fixture.read(BackupFixture.KEYS.getFirst()).isPresent());
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     fixture.await(restore, BackupPhase.FAILED);
     fixture.store.setOutage(Optional.empty());
     ObjectKey backup = fixture.backup("one");
-    fixture.engine.run(Duration.ofMinutes(10));
+    cluster.advance(Duration.ofMinutes(10));
     assertThat(fixture.ready(backup)).startsWith("WaitingForRestore");
 
     fixture.force(restore);
@@ -283,7 +288,7 @@ class BackupScenarioTest {
     BackupFixture fixture = withRecords();
     fixture.addBackup(OLD, "owner.default.another");
     ObjectKey schedule = fixture.schedule();
-    fixture.engine.run(Duration.ofMinutes(4 * 60 + 30));
+    cluster.advance(Duration.ofMinutes(4 * 60 + 30));
 
     assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
         .extracting(one -> one.key().name())
@@ -294,8 +299,8 @@ class BackupScenarioTest {
     assertThat(fixture.changesWithin(Duration.ofMinutes(20))).isZero();
 
     fixture.delete(schedule);
-    fixture.env.user().deleteCluster();
-    fixture.engine.run(HOURS);
+    cluster.env().user().deleteCluster();
+    cluster.advance(HOURS);
     assertThat(fixture.store.complete()).hasSize(3);
     assertThat(fixture.objects.list(BackupKind.BACKUP.kind())).hasSize(2);
     assertThat(fixture.violations).isEmpty();
@@ -307,11 +312,11 @@ class BackupScenarioTest {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
     fixture.patch(schedule, "{\"spec\":{\"suspend\":true}}");
-    fixture.engine.run(HOURS);
+    cluster.advance(HOURS);
     assertThat(fixture.ready(schedule)).startsWith("Suspended");
 
     fixture.patch(schedule, "{\"spec\":{\"suspend\":false}}");
-    fixture.engine.run(Duration.ofMinutes(10));
+    cluster.advance(Duration.ofMinutes(10));
     assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
         .extracting(one -> one.key().name())
         .containsExactly("hourly-202601010500");
@@ -327,7 +332,7 @@ class BackupScenarioTest {
                 fixture.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     ObjectKey schedule = fixture.schedule();
-    fixture.engine.run(HOURS.plusMinutes(10));
+    cluster.advance(HOURS.plusMinutes(10));
 
     assertThat(fixture.ready(schedule))
         .startsWith("BackupFailed: AerospikeBackup hourly-202601010500 is Failed");
@@ -342,7 +347,7 @@ class BackupScenarioTest {
     fixture.addBackup(OLD, "owner.default.hourly");
     fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotEmpty");
     fixture.schedule();
-    fixture.engine.run(HOURS.plusMinutes(10));
+    cluster.advance(HOURS.plusMinutes(10));
 
     assertThat(fixture.store.complete()).hasSize(3).startsWith(OLD);
   }
@@ -352,12 +357,12 @@ class BackupScenarioTest {
   void scheduleOffersToConfirmANewerManualBackup() {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
-    fixture.await(() -> !fixture.store.complete().isEmpty());
+    cluster.await(() -> !fixture.store.complete().isEmpty());
     fixture.deleteRecords();
     fixture.awaitReason(schedule, "BackupUnconfirmed");
 
     fixture.await(fixture.backup("manual"), BackupPhase.COMPLETED);
-    fixture.engine.run(Duration.ofMinutes(2));
+    cluster.advance(Duration.ofMinutes(2));
 
     assertThat(fixture.ready(schedule)).containsPattern("confirm-backup=[0-9TZ]+-manual-");
   }
@@ -367,7 +372,7 @@ class BackupScenarioTest {
   void failedRetentionDoesNotStopTheBackups() {
     BackupFixture fixture = withRecords();
     ObjectKey schedule = fixture.schedule();
-    fixture.await(() -> !fixture.status(schedule, "activeJob").isEmpty());
+    cluster.await(() -> !fixture.status(schedule, "activeJob").isEmpty());
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     fixture.awaitReason(schedule, "RetentionFailed");
     fixture.store.setOutage(Optional.empty());
@@ -380,10 +385,9 @@ class BackupScenarioTest {
   @Tag("full")
   void scheduleIsOverdueWhileItsBackupWaits() {
     BackupFixture fixture = withRecords();
-    fixture.env.user().spec().hibernated(true);
-    fixture.env.user().applySpec();
+    cluster.edit(spec -> spec.hibernated(true));
     ObjectKey schedule = fixture.schedule();
-    fixture.engine.run(HOURS);
+    cluster.advance(HOURS);
 
     assertThat(fixture.ready(schedule)).startsWith("BackupOverdue").contains("hibernated");
     assertThat(fixture.objects.list(BackupKind.BACKUP.kind())).hasSize(1);
@@ -393,8 +397,8 @@ class BackupScenarioTest {
   @Tag("full")
   void rejectedBackupIsExplainedInTheScheduleStatus() {
     BackupFixture fixture = withRecords();
-    fixture
-        .env
+    cluster
+        .env()
         .kubernetes()
         .api()
         .add(
@@ -405,13 +409,15 @@ class BackupScenarioTest {
     fixture.awaitReason(fixture.schedule(), "Forbidden");
   }
 
+  @Test
+  @Tag("full")
   void resourceWithoutItsStatusRunsAgainOnlyByForce() {
     BackupFixture fixture = withRecords();
     ObjectKey backup = fixture.backup("one");
     fixture.await(backup, BackupPhase.COMPLETED);
     fixture.objects.updateStatus(
         StoreWriter.USER, backup, WriteCondition.ANY, new ObjectStatus.Fields(JsonObject.EMPTY));
-    fixture.engine.run(HOURS);
+    cluster.advance(HOURS);
 
     assertThat(fixture.ready(backup)).startsWith("AlreadyAccepted");
     assertThat(fixture.store.complete()).hasSize(1);
@@ -452,10 +458,10 @@ class BackupScenarioTest {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
     fixture.await(restore, BackupPhase.RUNNING);
-    fixture.env.user().deleteCluster();
-    fixture.await(fixture.env.user()::isGone);
-    fixture.createCluster();
-    fixture.engine.run(Duration.ofMinutes(2));
+    cluster.env().user().deleteCluster();
+    cluster.await(cluster.env().user()::isGone);
+    cluster.edit(_ -> {}).awaitPhase(ClusterPhase.COMPLETED);
+    cluster.advance(Duration.ofMinutes(2));
     assertThat(fixture.ready(restore)).startsWith("ClusterDeleted");
     assertThat(fixture.read("key-1")).isEmpty();
 
@@ -469,8 +475,8 @@ class BackupScenarioTest {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");
     fixture.awaitReason(restore, "BackupFound");
-    fixture
-        .env
+    cluster
+        .env()
         .kubernetes()
         .api()
         .add(
@@ -495,12 +501,12 @@ class BackupScenarioTest {
             BackupKind.RESTORE,
             "one",
             "\"existingRecords\":\"Overwrite\",\"source\":" + BackupFixture.DESTINATION);
-    fixture.await(() -> fixture.ready(restore).contains("step restore"));
-    fixture.await(
+    cluster.await(() -> fixture.ready(restore).contains("step restore"));
+    cluster.await(
         () ->
             fixture.objects.list(Kinds.JOB_POD).stream()
                 .anyMatch(pod -> fixture.status(pod.key(), "phase").equals("Succeeded")));
-    fixture.env.kubernetes().crash(fixture.env.user().pods().getLast().key());
+    cluster.env().kubernetes().crash(cluster.env().user().pods().getLast().key());
     fixture.await(restore, BackupPhase.COMPLETED);
 
     assertThat(fixture.status(restore, "attempts")).isEqualTo("3");
@@ -512,11 +518,11 @@ class BackupScenarioTest {
     BackupFixture fixture = withBackup();
     fixture.addBackup(OLD, "owner.default.hourly");
     fixture.schedule();
-    fixture.engine.run(Duration.ofMinutes(130));
+    cluster.advance(Duration.ofMinutes(130));
     assertThat(fixture.store.complete()).hasSize(3);
 
     fixture.write("key-1", "first record after the loss");
-    fixture.engine.run(Duration.ofHours(1));
+    cluster.advance(Duration.ofHours(1));
     assertThat(fixture.store.complete()).hasSize(4).startsWith(OLD);
   }
 
@@ -525,14 +531,14 @@ class BackupScenarioTest {
   void jobThatCannotBeDeletedDoesNotStopTheSchedule() {
     BackupFixture fixture = withRecords();
     fixture.schedule();
-    fixture.await(() -> !fixture.objects.list(Kinds.JOB_POD).isEmpty());
+    cluster.await(() -> !fixture.objects.list(Kinds.JOB_POD).isEmpty());
     fixture.patch(
         fixture.objects.list(Kinds.JOB).iterator().next().key(),
         "{\"metadata\":{\"finalizers\":[\"foregroundDeletion\"]}}");
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-    fixture.engine.run(Duration.ofMinutes(1));
+    cluster.advance(Duration.ofMinutes(1));
     fixture.store.setOutage(Optional.empty());
-    fixture.engine.run(Duration.ofMinutes(65));
+    cluster.advance(Duration.ofMinutes(65));
 
     assertThat(fixture.store.complete()).singleElement().asString().contains("hourly-202601010200");
   }

@@ -2,19 +2,19 @@ package io.acko.adapters.simulation.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import io.acko.adapters.simulation.scenario.SpecBuilder;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.LastBackup;
@@ -27,12 +27,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reconcile of a cluster together with that of its backups and restores. */
+@SimulationTest
 class ClusterBackupScenarioTest {
   private static final ObjectKey CLUSTER = ObjectKey.of(SimulationEnvironment.CLUSTER);
   private static final ObjectKey RESTORE =
       new ObjectKey(BackupKind.RESTORE.kind(), CLUSTER.namespace(), "demo-bootstrap");
 
-  private BackupFixture fixture = withBackup();
+  private WhiteBoxCluster cluster = BackupFixture.newCluster();
+  private BackupFixture fixture = BackupFixture.withBackup(cluster, UnaryOperator.identity());
 
   @Test
   @Tag("full")
@@ -40,7 +42,7 @@ class ClusterBackupScenarioTest {
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     recreateWithBootstrap();
     fixture.schedule();
-    fixture.engine.run(Duration.ofMinutes(70));
+    cluster.advance(Duration.ofMinutes(70));
     assertThat(isReady()).isFalse();
     assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
         .extracting(backup -> fixture.status(backup.key(), "phase"))
@@ -48,7 +50,7 @@ class ClusterBackupScenarioTest {
 
     fixture.store.setOutage(Optional.empty());
     awaitRestored();
-    fixture.await(() -> status().lastBackup().isPresent());
+    cluster.await(() -> cluster.status().lastBackup().isPresent());
     fixture.checkStore();
     assertThat(fixture.violations).isEmpty();
   }
@@ -69,12 +71,12 @@ class ClusterBackupScenarioTest {
   void endedBootstrapIsIdleAndSurvivesTheLossOfItsRecords() {
     recreateWithBootstrap();
     awaitRestored();
-    fixture.engine.run(Duration.ofMinutes(2));
+    cluster.advance(Duration.ofMinutes(2));
     assertThat(fixture.changesWithin(Duration.ofMinutes(10))).isZero();
 
     fixture.delete(RESTORE);
-    fixture.env.user().wipeStatus();
-    fixture.await(this::isReady);
+    cluster.env().user().wipeStatus();
+    cluster.await(this::isReady);
     assertThat(fixture.objects.get(RESTORE)).isEmpty();
   }
 
@@ -91,7 +93,7 @@ class ClusterBackupScenarioTest {
   void skippedBootstrapKeepsThePresentDataAndAllowsBackups() {
     failOnRecordOfEarlyClient();
 
-    String uid = fixture.env.user().cluster().orElseThrow().uid().text();
+    String uid = cluster.env().user().cluster().orElseThrow().uid().text();
     fixture.patch(
         CLUSTER,
         "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(BootstrapState.SKIP, uid));
@@ -103,76 +105,67 @@ class ClusterBackupScenarioTest {
 
   @Test
   void restartWaitsForTheRunningBackup() {
-    fixture = BackupFixture.withRecords(UnaryOperator.identity());
-    List<StoredObject> pods = fixture.env.user().pods();
+    cluster = BackupFixture.newCluster();
+    fixture = BackupFixture.withRecords(cluster, UnaryOperator.identity());
+    List<StoredObject> pods = cluster.env().user().pods();
     ObjectKey backup = fixture.backup("one");
     fixture.await(backup, BackupPhase.RUNNING);
-    fixture.env.user().spec().operation("PodRestart", "now", "demo-0-1");
-    fixture.env.user().applySpec();
+    cluster.edit(spec -> spec.operation("PodRestart", "now", "demo-0-1"));
 
-    fixture.env.user().allowDataLoss(List.of("test"));
-    fixture.await(() -> reason(ConditionType.DISRUPTION_BLOCKED).equals("BackupInProgress"));
+    cluster.acceptDataLoss("test");
+    cluster.await(() -> reason(ConditionType.DISRUPTION_BLOCKED).equals("BackupInProgress"));
     fixture.await(backup, BackupPhase.COMPLETED);
-    assertThat(fixture.env.user().pods()).isEqualTo(pods);
-    fixture.await(() -> !status().restarts().isEmpty());
+    assertThat(cluster.env().user().pods()).isEqualTo(pods);
+    cluster.await(() -> !cluster.status().restarts().isEmpty());
     assertThat(fixture.status(backup, "attempts")).isEqualTo("1");
-    assertThat(status().lastBackup().map(LastBackup::name)).contains("one");
+    assertThat(cluster.status().lastBackup().map(LastBackup::name)).contains("one");
   }
 
   /** Returns the number of writes of the cluster's reconcile. */
   private int bootstrap(int crashAt, CrashPoint moment) {
-    fixture = withBackup();
+    cluster = BackupFixture.newCluster();
+    fixture = BackupFixture.withBackup(cluster, UnaryOperator.identity());
     recreateWithBootstrap();
     AtomicInteger writes = new AtomicInteger();
-    fixture
-        .env
+    cluster
+        .env()
         .operator()
         .setCrashPlan(_ -> writes.incrementAndGet() == crashAt ? moment : CrashPoint.NOT_NOW);
-    awaitRestored();
+    cluster.run(_ -> awaitRestored());
     return writes.get();
   }
 
   private void failOnRecordOfEarlyClient() {
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     recreateWithBootstrap();
-    fixture.await(() -> status().appliedSpec().isPresent());
+    cluster.await(() -> cluster.status().appliedSpec().isPresent());
     fixture.write("key-7", "early");
     fixture.store.setOutage(Optional.empty());
-    fixture.await(() -> reason(ConditionType.STALLED).equals("BootstrapFailed"));
+    cluster.await(() -> reason(ConditionType.STALLED).equals("BootstrapFailed"));
     assertThat(isReady()).isFalse();
   }
 
   /** The records must be there at the first moment at which the cluster is Ready. */
   private void awaitRestored() {
-    fixture.await(this::isReady);
+    cluster.await(this::isReady);
     assertThat(reason(ConditionType.BOOTSTRAPPED)).isEqualTo("Restored");
     assertThat(BackupFixture.KEYS).allSatisfy(key -> assertThat(fixture.read(key)).contains(key));
     assertThat(fixture.violations).isEmpty();
   }
 
   private void recreateWithBootstrap() {
-    fixture.env.user().deleteCluster();
-    fixture.await(() -> fixture.objects.list(Kinds.POD).isEmpty());
-    SpecBuilder spec = fixture.env.user().spec();
+    cluster.env().user().deleteCluster();
+    cluster.await(() -> fixture.objects.list(Kinds.POD).isEmpty());
     JsonObject bootstrap =
         JsonObject.of("restoreFrom", JsonParser.parse(BackupFixture.DESTINATION).orElseThrow());
-    spec.override(spec.build().with("bootstrap", bootstrap));
-    fixture.env.user().applySpec();
-  }
-
-  private static BackupFixture withBackup() {
-    return BackupFixture.withBackup(UnaryOperator.identity());
+    cluster.edit(spec -> spec.override(spec.build().with("bootstrap", bootstrap)));
   }
 
   private boolean isReady() {
-    return status().trueCondition(ConditionType.READY).isPresent();
+    return cluster.isTrue(ConditionType.READY);
   }
 
   private String reason(ConditionType type) {
-    return status().condition(type).map(Condition::reason).orElse("");
-  }
-
-  private ClusterStatus status() {
-    return fixture.env.user().cluster().orElseThrow().clusterStatus();
+    return cluster.condition(type).map(Condition::reason).orElse("");
   }
 }

@@ -2,68 +2,62 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.scenario.driver.FieldValues;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.adapters.simulation.scenario.driver.InvalidEdit;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Stores invalid specs past the webhook and reverts them. The cluster must recover. */
+@SimulationTest
 class InvalidEditTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(45);
   private static final Duration WHILE = Duration.ofMinutes(8);
   private static final InitialSpec INITIAL_SPEC = new FieldValues().initialSpec("two-namespaces");
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 200);
-  private final OracleSet oracles = new OracleSet(env);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(5);
+  private final SimulationEnvironment env = cluster.env();
   private final ResourceFixtures fixtures = new ResourceFixtures(env);
 
-  private void begin() {
+  @BeforeEach
+  void createCluster() {
+    var _ = cluster.client();
     env.kubernetes().setPodBehavior(InvalidEdit.POD_BEHAVIOR);
     fixtures.begin(INITIAL_SPEC);
-    env.operator().start();
-    awaitCompleted();
+    cluster.withTimeout(TIMEOUT).startOperator();
+    requireConvergence();
   }
 
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
-  }
-
-  private void awaitCompleted() {
-    env.engine().run(Duration.ofMinutes(1));
-    boolean met =
-        env.engine()
-            .runUntil(() -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)), TIMEOUT);
-    assertThat(met).as(status().phaseReason()).isTrue();
-    oracles.convergence().requireWithin(WHILE);
-    env.engine().run(Duration.ofMinutes(2));
+  private void requireConvergence() {
+    cluster.advance(Duration.ofMinutes(1));
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
+    cluster.oracles().convergence().requireWithin(WHILE);
+    cluster.advance(Duration.ofMinutes(2));
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("full")
   void recoversAfterRevert(InvalidEdit edit) {
-    begin();
     List<String> before = ClusterSnapshot.of(env);
 
     fixtures.put(edit.applyTo(INITIAL_SPEC.cluster()));
-    env.engine().run(WHILE);
+    cluster.advance(WHILE);
     fixtures.put(INITIAL_SPEC.cluster());
-    awaitCompleted();
+    requireConvergence();
 
-    oracles.requireRuntimeConfig(env);
-    oracles.ended();
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.oracles().requireRuntimeConfig(env);
+    cluster.oracles().ended();
     assertThat(ClusterSnapshot.of(env)).isEqualTo(before);
   }
 
@@ -82,13 +76,12 @@ class InvalidEditTest {
   @Tag("F003")
   @Tag("full")
   void invalidSpecOpensBreakerWithoutDisruption(InvalidEdit edit) {
-    begin();
     ChangeEffectRecorder since = new ChangeEffectRecorder(env);
 
     fixtures.put(edit.applyTo(INITIAL_SPEC.cluster()));
-    env.engine().run(WHILE);
+    cluster.advance(WHILE);
 
-    assertThat(status().breaker().state())
+    assertThat(cluster.status().breaker().state())
         .isInstanceOfSatisfying(
             BreakerOpenState.class,
             open -> assertThat(open.cause()).isEqualTo(BreakerOpenCause.PERMANENT_ERROR));
@@ -97,18 +90,16 @@ class InvalidEditTest {
 
   @Test
   void repeatedForceReconcileCausesNoViolation() {
-    begin();
     fixtures.put(InvalidEdit.ENTERPRISE_SECTION.applyTo(INITIAL_SPEC.cluster()));
-    env.engine().run(WHILE);
-    env.user().force();
-    env.user().force();
-    env.engine().run(WHILE);
-    env.user().force();
-    env.engine().run(WHILE);
+    cluster.advance(WHILE);
+    cluster.forceRetry();
+    cluster.forceRetry();
+    cluster.advance(WHILE);
+    cluster.forceRetry();
+    cluster.advance(WHILE);
     fixtures.put(INITIAL_SPEC.cluster());
-    awaitCompleted();
+    requireConvergence();
 
-    oracles.ended();
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.oracles().ended();
   }
 }

@@ -2,8 +2,11 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -15,7 +18,6 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
-import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
@@ -42,8 +44,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restart with refill loses no record and brings none back, whatever fails during it. */
+@SimulationTest
 class RefillScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
+  private static final long SEED = 3;
   private static final int DELETED = 40;
   private static final String TARGET = "demo-0-2";
   private static final String PEER = "demo-0-0";
@@ -65,6 +69,8 @@ class RefillScenarioTest {
       {"operations": [{"kind": "PodRestart", "id": "a", "podList": ["demo-0-2"], "refill": true}]}""";
 
   private static final String COMMAND = "acko restart demo -n default --pod demo-0-2 --refill";
+
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(SEED);
 
   /** A point in the refill of {@link #TARGET}, identified by the state of its pod. */
   enum Moment {
@@ -92,25 +98,26 @@ class RefillScenarioTest {
 
   /** A cluster that was created with Keep and has deleted records. */
   private static final class Run implements StoreChange.Listener {
-    private final SimulationEnvironment env = new SimulationEnvironment(new Seed(3), 200);
-    private final OracleSet oracles = new OracleSet(env);
-    private final ClientLoad load = new ClientLoad(env);
-    private final DurabilityOracle durability = oracles.checkDurability(env, load.client());
+    private final WhiteBoxCluster cluster;
+    private final SimulationEnvironment env;
+    private final SimulatedClient client;
     private final List<String> emptied = new ArrayList<>();
     private Optional<Moment> moment = Optional.empty();
     private Consumer<Run> fault = _ -> {};
     private long writes;
 
-    Run() {
+    Run(WhiteBoxCluster cluster) {
+      this.cluster = cluster;
+      env = cluster.env();
+      client = cluster.client().client();
       env.kubernetes().store().listen(this);
       new ResourceFixtures(env).begin(new InitialSpec("refill", json(CLUSTER), List.of()));
-      env.operator().start();
-      awaitCompleted();
-      load.fill();
-      keys().forEach(key -> load.client().write(key, "old", env.engine().now().toEpochMilli()));
-      env.engine().run(Duration.ofSeconds(10));
-      keys().forEach(load.client()::delete);
-      load.begin();
+      cluster.withTimeout(TIMEOUT).startOperator();
+      cluster.awaitPhase(ClusterPhase.COMPLETED).writeRecords(40);
+      keys().forEach(key -> client.write(key, "old", env.engine().now().toEpochMilli()));
+      cluster.advance(Duration.ofSeconds(10));
+      keys().forEach(client::delete);
+      cluster.startTraffic();
     }
 
     Run crashingAt(long write, CrashPoint point) {
@@ -127,17 +134,17 @@ class RefillScenarioTest {
     /** Applies a change, and asserts that it completes without losing a record. */
     Run apply(String patch) {
       patch(patch);
-      env.engine().run(Duration.ofMinutes(1));
-      awaitCompleted();
-      durability.requireAll();
-      oracles.ended();
-      assertThat(oracles.violations().all()).isEmpty();
+      cluster.advance(Duration.ofMinutes(1));
+      cluster.awaitPhase(ClusterPhase.COMPLETED);
+      assertThat(client.audit()).isNotEmpty().hasOnlyElementsOfType(AuditResult.Kept.class);
+      cluster.oracles().ended();
       assertThat(moment).isEmpty();
       return this;
     }
 
+    /** Bypasses the webhook, whose defaults would restart the pods. */
     void patch(String patch) {
-      env.user().edit(cluster -> cluster.overlaidBy(JsonObject.of("spec", json(patch))));
+      env.user().edit(stored -> stored.overlaidBy(JsonObject.of("spec", json(patch))));
     }
 
     /** Damages the data file of a pod, which shows when its server starts again. */
@@ -147,46 +154,26 @@ class RefillScenarioTest {
     }
 
     Run crash(String name) {
-      env.aerospike().kill(pod(name));
-      env.kubernetes().crash(pod(name));
+      cluster.crashPod(name);
       return after(Duration.ofMinutes(1));
     }
 
     Run after(Duration time) {
-      env.engine().run(time);
+      cluster.advance(time);
       return this;
     }
 
     Problem problem(Reason reason) {
-      ClusterStatus status = env.user().cluster().orElseThrow().clusterStatus();
+      ClusterStatus status = cluster.status();
       return status.problem(reason).orElseThrow(() -> new AssertionError(status.problems()));
     }
 
     long resurrected() {
-      return keys().filter(key -> load.client().read(key) instanceof Read.Found).count();
+      return keys().filter(key -> client.read(key) instanceof Read.Found).count();
     }
 
     Refill refill() {
-      return env.user()
-          .cluster()
-          .orElseThrow()
-          .clusterStatus()
-          .operatorState()
-          .disruption()
-          .refill()
-          .orElseThrow();
-    }
-
-    private void awaitCompleted() {
-      assertThat(env.engine().runUntil(this::isCompleted, TIMEOUT))
-          .as(() -> env.user().cluster().orElseThrow().clusterStatus().toString())
-          .isTrue();
-    }
-
-    private boolean isCompleted() {
-      StoredObject cluster = env.user().cluster().orElseThrow();
-      return cluster.clusterStatus().phase().equals(Optional.of(ClusterPhase.COMPLETED))
-          && cluster.clusterStatus().observedGeneration() == cluster.generation();
+      return cluster.status().operatorState().disruption().refill().orElseThrow();
     }
 
     @Override
@@ -210,7 +197,7 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void upgradeWithKeepBringsDeletedRecordsBack() {
-    Run run = new Run().apply(UPGRADE.replace("Refill", "Keep"));
+    Run run = new Run(cluster).apply(UPGRADE.replace("Refill", "Keep"));
 
     assertThat(run.emptied).isEmpty();
     assertThat(run.resurrected()).isPositive();
@@ -219,7 +206,8 @@ class RefillScenarioTest {
   @Test
   void upgradeRefillsEachPodOnceEvenWithABatchSize() {
     Run run =
-        new Run().apply(UPGRADE.replace("{\"image", "{\"rollingUpdateBatchSize\": 2, \"image"));
+        new Run(cluster)
+            .apply(UPGRADE.replace("{\"image", "{\"rollingUpdateBatchSize\": 2, \"image"));
 
     assertThat(run.emptied).containsExactly("demo-0-2", "demo-0-1", "demo-0-0");
     assertThat(run.resurrected()).isZero();
@@ -229,7 +217,7 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void operationStartsWithThePodThatCrashed() {
-    Run run = new Run();
+    Run run = new Run(cluster);
     run.env.kubernetes().crash(pod("demo-0-1"));
     run.apply("{}").apply(OPERATION.replace("\"demo-0-2\"", ""));
 
@@ -239,16 +227,24 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void survivesOperatorCrashAtEveryWrite() {
-    long writes = new Run().crashingAt(0, CrashPoint.NOT_NOW).apply(OPERATION).writes;
+    long writes = new Run(cluster).crashingAt(0, CrashPoint.NOT_NOW).apply(OPERATION).writes;
     assertThat(writes).isGreaterThan(10);
 
     for (int write = 1; write <= writes; write++) {
-      for (CrashPoint point : List.of(CrashPoint.BEFORE, CrashPoint.AFTER)) {
-        Run run = new Run().crashingAt(write, point).apply(OPERATION);
-        assertThat(run.emptied).as("%s %d: %s", point, write, run.refill()).containsExactly(TARGET);
-        assertThat(run.resurrected()).as("%s %d", point, write).isZero();
-      }
+      refillWithCrash(write, CrashPoint.BEFORE);
+      refillWithCrash(write, CrashPoint.AFTER);
     }
+  }
+
+  private static void refillWithCrash(int write, CrashPoint point) {
+    inNewCluster(
+        run -> {
+          run.crashingAt(write, point).apply(OPERATION);
+          assertThat(run.emptied)
+              .as("%s %d: %s", point, write, run.refill())
+              .containsExactly(TARGET);
+          assertThat(run.resurrected()).as("%s %d", point, write).isZero();
+        });
   }
 
   @ParameterizedTest
@@ -256,7 +252,9 @@ class RefillScenarioTest {
   @Tag("full")
   void survivesOperatorOutageOfThreeMinutes(Moment moment) {
     Run run =
-        new Run().at(moment, one -> stopOperator(one, Duration.ofMinutes(3))).apply(OPERATION);
+        new Run(cluster)
+            .at(moment, one -> stopOperator(one, Duration.ofMinutes(3)))
+            .apply(OPERATION);
 
     assertThat(run.emptied).containsExactly(TARGET);
     assertThat(run.resurrected()).isZero();
@@ -266,7 +264,7 @@ class RefillScenarioTest {
   @Tag("full")
   void podKeepsItsRecordsIfTheOperatorStaysAway() {
     Run run =
-        new Run()
+        new Run(cluster)
             .at(Moment.RECREATED, one -> stopOperator(one, Duration.ofMinutes(10)))
             .apply(OPERATION);
 
@@ -278,7 +276,8 @@ class RefillScenarioTest {
   @EnumSource
   @Tag("full")
   void crashOfAnotherNodeAbandonsTheRefillUntilTheWipe(Moment moment) {
-    Run run = new Run().at(moment, one -> one.env.kubernetes().crash(pod(PEER))).apply(OPERATION);
+    Run run =
+        new Run(cluster).at(moment, one -> one.env.kubernetes().crash(pod(PEER))).apply(OPERATION);
 
     assertThat(run.emptied).hasSize(moment.isBeforeWipe() ? 0 : 1);
     assertThat(run.refill().stage())
@@ -289,7 +288,7 @@ class RefillScenarioTest {
   @Tag("full")
   void podNoticesTheCrashOfAnotherNodeWithoutTheOperator() {
     Run run =
-        new Run()
+        new Run(cluster)
             .at(
                 Moment.AUTHORIZED,
                 one -> {
@@ -304,56 +303,40 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void reportsTheLossOfTheOnlyOtherVolumeAfterTheWipe() {
-    Run run = new Run();
+    Run run = new Run(cluster);
     run.patch("{\"size\": 2, \"lifecycle\": {\"cacheNamespaces\": [\"test\"]}}");
     run.apply("{}").patch(OPERATION.replace(TARGET, "demo-0-1"));
-    assertThat(run.env.engine().runUntil(() -> !run.emptied.isEmpty(), TIMEOUT)).isTrue();
+    cluster.await(() -> !run.emptied.isEmpty());
     run.patch("{\"lifecycle\": {\"cacheNamespaces\": []}}");
     run.env.user().delete(Kinds.PVC, "data-" + PEER);
-    run.env.user().delete(Kinds.POD, PEER);
-    run.env.engine().run(Duration.ofMinutes(3));
+    cluster.deletePod(PEER);
+    cluster.advance(Duration.ofMinutes(3));
 
-    assertThat(
-            run.env
-                .user()
-                .cluster()
-                .orElseThrow()
-                .clusterStatus()
-                .operatorState()
-                .possibleDataLoss())
-        .isPresent();
+    assertThat(cluster.status().operatorState().possibleDataLoss()).isPresent();
+    assertThat(cluster.acceptDataLoss("test").records().lost()).isPositive();
   }
 
   @Test
   @Tag("full")
   void lossOfAnotherVolumeRightAfterTheWipeLosesNothing() {
     Run run =
-        new Run()
+        new Run(cluster)
             .at(
                 Moment.EMPTIED,
                 one -> {
                   one.env.user().delete(Kinds.PVC, "data-" + PEER);
-                  one.env.user().delete(Kinds.POD, PEER);
+                  cluster.deletePod(PEER);
                 })
             .apply(OPERATION);
 
-    assertThat(
-            run.env
-                .user()
-                .cluster()
-                .orElseThrow()
-                .clusterStatus()
-                .operatorState()
-                .possibleDataLoss())
-        .isEmpty();
+    assertThat(cluster.status().operatorState().possibleDataLoss()).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"AUTHORIZED", "EMPTIED", "STARTED"})
   @Tag("full")
   void podThatReplacesADeletedReplacementIsNotEmptied(Moment moment) {
-    Run run =
-        new Run().at(moment, one -> one.env.user().delete(Kinds.POD, TARGET)).apply(OPERATION);
+    Run run = new Run(cluster).at(moment, one -> cluster.deletePod(TARGET)).apply(OPERATION);
 
     assertThat(run.emptied).hasSize(moment.isBeforeWipe() ? 0 : 1);
   }
@@ -362,7 +345,7 @@ class RefillScenarioTest {
   @EnumSource
   @Tag("full")
   void lostStatusEmptiesAPodAtMostOnce(Moment moment) {
-    Run run = new Run().at(moment, one -> one.env.user().wipeStatus()).apply(OPERATION);
+    Run run = new Run(cluster).at(moment, one -> one.env.user().wipeStatus()).apply(OPERATION);
 
     assertThat(run.emptied).hasSize(moment.compareTo(Moment.AUTHORIZED) < 0 ? 0 : 1);
   }
@@ -372,9 +355,12 @@ class RefillScenarioTest {
   @Tag("full")
   void secondChangeOrScaleUpBringsNoRecordBack(Moment moment) {
     for (String patch : List.of("{\"size\": 4}", "{\"image\": \"aerospike:ce-8.1.2.1\"}")) {
-      Run run = new Run().at(moment, one -> one.patch(patch)).apply(UPGRADE);
+      inNewCluster(
+          run -> {
+            run.at(moment, one -> one.patch(patch)).apply(UPGRADE);
 
-      assertThat(run.resurrected()).as(patch).isZero();
+            assertThat(run.resurrected()).as(patch).isZero();
+          });
     }
   }
 
@@ -382,31 +368,20 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void lastPodGetsItsCommandAfterRefillDueHasLeftTheConfigMap() {
-    Run run = new Run().apply("{\"size\": 2}");
+    Run run = new Run(cluster).apply("{\"size\": 2}");
     ObjectStore store = run.env.kubernetes().store();
     ObjectKey configMap = pod(PEER).sibling(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
     SimulationEngine.Condition due =
         () -> store.get(configMap).orElseThrow().body().map("data").has(StartupFiles.REFILL_DUE);
     run.patch(UPGRADE);
-    assertThat(
-            run.env
-                .engine()
-                .runUntil(
-                    () -> store.get(pod(PEER)).filter(StoredObject::terminating).isPresent(),
-                    TIMEOUT))
-        .isTrue();
-    run.env.operator().stop();
-    assertThat(
-            run.env
-                .engine()
-                .runUntil(
-                    () ->
-                        store
-                            .get(pod(PEER))
-                            .filter(pod -> !pod.terminating() && !pod.pod().node().isEmpty())
-                            .isPresent(),
-                    TIMEOUT))
-        .isTrue();
+    cluster.await(() -> store.get(pod(PEER)).filter(StoredObject::terminating).isPresent());
+    cluster.stopOperator();
+    cluster.await(
+        () ->
+            store
+                .get(pod(PEER))
+                .filter(pod -> !pod.terminating() && !pod.pod().node().isEmpty())
+                .isPresent());
     assertThat(due.holds()).isTrue();
 
     run.env
@@ -417,8 +392,8 @@ class RefillScenarioTest {
                 key.equals(pod(PEER)) && due.holds()
                     ? Optional.of(ApiFault.conflict())
                     : Optional.empty());
-    run.env.operator().start();
-    run.env.engine().run(ProjectedFiles.SYNC_PERIOD.dividedBy(2));
+    cluster.startOperator();
+    cluster.advance(ProjectedFiles.SYNC_PERIOD.dividedBy(2));
 
     assertThat(due.holds()).isFalse();
     assertThat(store.get(pod(PEER)).orElseThrow().pod().running()).isTrue();
@@ -428,7 +403,7 @@ class RefillScenarioTest {
   @ValueSource(strings = {"{}", "{\"rackConfig\": {\"maxIgnorablePods\": 1}}"})
   @Tag("full")
   void refillRepairsADamagedFile(String patch) {
-    Run run = new Run().apply(patch).damage(TARGET).crash(TARGET);
+    Run run = new Run(cluster).apply(patch).damage(TARGET).crash(TARGET);
     assertThat(run.problem(Reason.STORAGE_DAMAGED).action()).contains(COMMAND);
     assertThat(run.emptied).isEmpty();
 
@@ -439,7 +414,7 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void refillRepairsOneOfTwoPods() {
-    Run run = new Run().apply("{\"size\": 2}").damage(PEER).crash(PEER);
+    Run run = new Run(cluster).apply("{\"size\": 2}").damage(PEER).crash(PEER);
 
     assertThat(run.apply(OPERATION.replace(TARGET, PEER)).emptied).containsExactly(PEER);
   }
@@ -447,7 +422,7 @@ class RefillScenarioTest {
   @Test
   @Tag("full")
   void damageThatAnUpgradeRevealsIsNotBlamedOnTheSpec() {
-    Run run = new Run().damage(TARGET);
+    Run run = new Run(cluster).damage(TARGET);
     run.patch(UPGRADE.replace("Refill", "Keep"));
     assertThat(run.after(Duration.ofMinutes(3)).problem(Reason.RESTART_FAILED).action())
         .contains(COMMAND);
@@ -459,7 +434,7 @@ class RefillScenarioTest {
   @ValueSource(booleans = {true, false})
   @Tag("full")
   void refusesToEmptyADamagedPodAfterASecondFailure(boolean staysDown) {
-    Run run = new Run().damage(TARGET);
+    Run run = new Run(cluster).damage(TARGET);
     if (staysDown) {
       run.damage(PEER);
     }
@@ -475,16 +450,21 @@ class RefillScenarioTest {
   @EnumSource(names = {"RECREATED", "AUTHORIZED"})
   @Tag("full")
   void damagedPodKeepsItsStorageIfAnotherOneFailsBeforeTheWipe(Moment moment) {
-    Run run = new Run().damage(TARGET).crash(TARGET);
+    Run run = new Run(cluster).damage(TARGET).crash(TARGET);
     run.at(moment, one -> one.env.kubernetes().crash(pod(PEER))).patch(OPERATION);
 
     assertThat(run.after(Duration.ofMinutes(10)).emptied).isEmpty();
     assertThat(run.refill().stage()).isEqualTo(Refill.Stage.ABANDONED);
   }
 
+  private static void inNewCluster(Consumer<Run> test) {
+    WhiteBoxCluster cluster = new WhiteBoxCluster(SEED);
+    cluster.run(_ -> test.accept(new Run(cluster)));
+  }
+
   private static void stopOperator(Run run, Duration outage) {
-    run.env.operator().stop();
-    run.env.engine().after(outage, run.env.operator()::start);
+    run.cluster.stopOperator();
+    run.env.engine().after(outage, run.cluster::startOperator);
   }
 
   private static Stream<String> keys() {

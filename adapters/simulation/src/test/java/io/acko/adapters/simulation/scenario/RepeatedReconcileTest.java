@@ -3,21 +3,38 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.inject.Module;
+import com.google.inject.TypeLiteral;
+import com.google.inject.util.Modules;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
-import io.acko.application.observer.TemplateResolvingObserver;
+import io.acko.adapters.wiring.CoreModule;
+import io.acko.adapters.wiring.Injectors;
+import io.acko.application.port.kubernetes.ClusterObserver;
+import io.acko.application.port.kubernetes.EventRecorder;
+import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
+import io.acko.application.port.runtime.AerospikeCommander;
+import io.acko.application.port.runtime.AerospikeInfoReader;
+import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.reconcile.ReconcileMemory;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,16 +97,17 @@ class RepeatedReconcileTest {
     OperatorProcess process =
         new OperatorProcess(env.engine(), env.kubernetes(), env.aerospike(), () -> true, _ -> {});
     process.syncCaches();
+    ReconcileCluster reconcile = wire(process);
     ReconcileMemory memory = ReconcileMemory.EMPTY;
     List<?> before;
     int steps = 0;
     do {
       before = changesInProgress(env);
-      memory = reconcile(process).run(SimulationEnvironment.CLUSTER, memory).memory();
+      memory = reconcile.run(SimulationEnvironment.CLUSTER, memory).memory();
       process.syncCaches();
     } while (!before.equals(changesInProgress(env)) && ++steps < MAX_STEPS);
     int writesOfFirst = writes.size();
-    var _ = reconcile(process).run(SimulationEnvironment.CLUSTER, memory);
+    var _ = reconcile.run(SimulationEnvironment.CLUSTER, memory);
     process.close();
     return new WriteCounts(
         writesOfFirst, List.copyOf(writes.subList(writesOfFirst, writes.size())));
@@ -121,17 +139,23 @@ class RepeatedReconcileTest {
         .anyMatch(condition -> condition.reason().equals("GenerationNotObserved"));
   }
 
-  private static ReconcileCluster reconcile(OperatorProcess process) {
-    return new ReconcileCluster(
-        new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT),
-        new TemplateResolvingObserver(process.observer(), process.templates(), process.time()),
-        process.versionReader(),
-        process.infoReader(),
-        process.commander(),
-        process.writer(),
-        process.statusWriter(),
-        process.eventRecorder(),
-        process.leadership(),
-        process.time());
+  private static ReconcileCluster wire(OperatorProcess process) {
+    Module ports =
+        binder -> {
+          binder.bind(ClusterObserver.class).toInstance(process.observer());
+          binder.bind(new TypeLiteral<Predicate<ClusterKey>>() {}).toInstance(_ -> true);
+          binder.bind(LiveVersionReader.class).toInstance(process.versionReader());
+          binder.bind(UnwatchedResourceReader.class).toInstance(process.unwatchedReader());
+          binder.bind(TemplateRepository.class).toInstance(process.templates());
+          binder.bind(AerospikeInfoReader.class).toInstance(process.infoReader());
+          binder.bind(AerospikeCommander.class).toInstance(process.commander());
+          binder.bind(ResourceWriter.class).toInstance(process.writer());
+          binder.bind(StatusWriter.class).toInstance(process.statusWriter());
+          binder.bind(EventRecorder.class).toInstance(process.eventRecorder());
+          binder.bind(LeaderStatus.class).toInstance(process.leadership());
+          binder.bind(TimeSource.class).toInstance(process.time());
+        };
+    Module core = new CoreModule(new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT));
+    return Injectors.wire(Modules.combine(core, ports), ReconcileCluster.class);
   }
 }

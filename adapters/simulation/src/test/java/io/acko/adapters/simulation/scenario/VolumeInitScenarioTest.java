@@ -1,10 +1,13 @@
 package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
+import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
@@ -12,7 +15,6 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.CrashPlan;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
-import io.acko.adapters.simulation.oracle.DurabilityOracle;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
@@ -22,7 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,11 +62,8 @@ class VolumeInitScenarioTest {
 
   /** Creates a cluster and then deletes one pod. */
   private static final class Run implements StoreChange.Listener {
-    private final SimulationEnvironment env = new SimulationEnvironment(new Seed(3), 200);
-    private final OracleSet oracles = new OracleSet(env);
-    private final ResourceFixtures fixtures = new ResourceFixtures(env);
-    private final ClientLoad load = new ClientLoad(env);
-    private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
+    private final WhiteBoxCluster cluster = new WhiteBoxCluster(3);
+    private final SimulationEnvironment env = cluster.env();
     private final List<String> faults = new ArrayList<>();
     private long writes;
     private Optional<Integer> taken = Optional.empty();
@@ -86,41 +85,26 @@ class VolumeInitScenarioTest {
       return this;
     }
 
-    Run lived() {
-      env.kubernetes().store().listen(this);
-      fixtures.begin(INITIAL_SPEC);
-      env.operator().start();
-      completes("made");
-      load.fill();
-      load.begin();
-      ObjectKey pod = ObjectKey.of(SimulationEnvironment.CLUSTER).sibling(Kinds.POD, "demo-0-1");
-      env.kubernetes().store().delete(StoreWriter.USER, pod, WriteCondition.ANY);
-      env.engine().run(Duration.ofMinutes(2));
-      completes("recovered");
-      acknowledged.requireAll();
-      oracles.ended();
-      oracles.violations().all().stream().map(Object::toString).forEach(faults::add);
-      claims()
-          .filter(state -> !(state instanceof VolumeInitState.InUse))
-          .map(Object::toString)
-          .forEach(faults::add);
+    Run verify(String description) {
+      assertThatCode(() -> cluster.run(_ -> createAndDeletePod()))
+          .as(description)
+          .doesNotThrowAnyException();
       return this;
     }
 
-    private void completes(String what) {
-      if (!env.engine().runUntil(this::isComplete, WHILE)) {
-        faults.add("not " + what);
-      }
-    }
+    private void createAndDeletePod() {
+      SimulatedClient client = cluster.client().client();
+      env.kubernetes().store().listen(this);
+      new ResourceFixtures(env).begin(INITIAL_SPEC);
+      cluster.withTimeout(WHILE).startOperator();
+      cluster.awaitPhase(ClusterPhase.COMPLETED).startTraffic();
+      cluster.deletePod("demo-0-1").advance(Duration.ofMinutes(2));
+      cluster.awaitPhase(ClusterPhase.COMPLETED);
 
-    private boolean isComplete() {
-      return env.user()
-          .cluster()
-          .map(
-              cluster ->
-                  cluster.clusterStatus().phase().equals(Optional.of(ClusterPhase.COMPLETED))
-                      && cluster.clusterStatus().observedGeneration() == cluster.generation())
-          .orElse(false);
+      assertThat(client.audit()).isNotEmpty().hasOnlyElementsOfType(AuditResult.Kept.class);
+      assertThat(claims()).hasOnlyElementsOfType(VolumeInitState.InUse.class);
+      assertThat(faults).isEmpty();
+      cluster.oracles().ended();
     }
 
     private Stream<VolumeInitState> claims() {
@@ -161,34 +145,23 @@ class VolumeInitScenarioTest {
   @Test
   @Tag("full")
   void survivesCrashAtEveryWrite() {
-    Run undisturbed = new Run().crashingAt(0, CrashPoint.NOT_NOW).lived();
-    assertThat(undisturbed.faults).isEmpty();
-    assertThat(undisturbed.writes).isGreaterThan(20);
+    long writes = new Run().crashingAt(0, CrashPoint.NOT_NOW).verify("no crash").writes;
+    assertThat(writes).isGreaterThan(20);
 
-    List<String> faults =
-        IntStream.rangeClosed(1, (int) undisturbed.writes)
-            .parallel()
-            .boxed()
-            .flatMap(
-                write ->
-                    Stream.of(CrashPoint.BEFORE, CrashPoint.AFTER).map(at -> crashPlan(write, at)))
-            .flatMap(List::stream)
-            .toList();
-
-    assertThat(faults).isEmpty();
-  }
-
-  private static List<String> crashPlan(int write, CrashPoint moment) {
-    return new Run()
-        .crashingAt(write, moment).lived().faults.stream()
-            .map(fault -> moment + " " + write + ": " + fault)
-            .toList();
+    LongStream.rangeClosed(1, writes)
+        .parallel()
+        .forEach(
+            write -> {
+              for (CrashPoint point : List.of(CrashPoint.BEFORE, CrashPoint.AFTER)) {
+                new Run().crashingAt(write, point).verify(point + " " + write);
+              }
+            });
   }
 
   @Test
   void survivesPodDeletionAtEveryInitStep() {
     for (int which = 1; which <= 12; which++) {
-      assertThat(new Run().losingTheWaiting(which).lived().faults).as("step %d", which).isEmpty();
+      new Run().losingTheWaiting(which).verify("step " + which);
     }
   }
 
