@@ -3,7 +3,9 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.Pod;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -12,38 +14,28 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
-import io.acko.adapters.simulation.oracle.DurabilityOracle;
-import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Drains Kubernetes nodes under an in-memory cluster with slow migrations (B001). */
+@SimulationTest
 class DrainTest {
   private static final Duration TIMEOUT = Duration.ofHours(1);
 
-  private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(7), 300, MeshSettings.slow());
-  private final OracleSet oracles = new OracleSet(env);
-  private final ClientLoad load = new ClientLoad(env);
-  private final DurabilityOracle acknowledged = oracles.checkDurability(env, load.client());
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(7, MeshSettings.slow());
+  private final SimulationEnvironment env = cluster.env();
   private final EvictionApi evictions = new EvictionApi(env.kubernetes().store());
 
-  DrainTest() {
-    env.user().spec().size(5);
-    env.operator().start();
-    env.user().applySpec();
-    await("made", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
-    load.begin();
-    env.engine().run(Duration.ofMinutes(1));
+  @BeforeEach
+  void start() {
+    cluster.spec().size(5);
+    cluster.start().startTraffic().advance(Duration.ofMinutes(1));
   }
 
   @Test
@@ -51,17 +43,17 @@ class DrainTest {
   void blocksSecondEvictionUntilMigrationsFinish() {
     assertThat(evicted("demo-0-4")).as("a stable cluster can be drained").isTrue();
     awaitReadyWithOldProbe();
-    assertThat(truth(ConditionType.MIGRATION_COMPLETE)).isNotEqualTo(Status.TRUE);
+    assertThat(cluster.isTrue(ConditionType.MIGRATION_COMPLETE)).isFalse();
 
     assertThat(evicted("demo-0-3")).as("all pods are ready but still migrating").isFalse();
-    assertThat(condition(ConditionType.DATA_AT_RISK)).as("an allowed drain is routine").isEmpty();
+    assertThat(cluster.condition(ConditionType.DATA_AT_RISK))
+        .as("an allowed drain is routine")
+        .isEmpty();
 
-    await("eviction allowed", () -> evicted("demo-0-3"));
-    assertThat(condition(ConditionType.DATA_AT_RISK)).as("at that moment").isEmpty();
-    await("whole", () -> phase().equals(Optional.of(ClusterPhase.COMPLETED)));
-    env.engine().run(Duration.ofMinutes(2));
-    acknowledged.requireAll();
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.await(() -> evicted("demo-0-3"));
+    assertThat(cluster.condition(ConditionType.DATA_AT_RISK)).as("at that moment").isEmpty();
+    cluster.awaitPhase(ClusterPhase.COMPLETED).advance(Duration.ofMinutes(2));
+    assertThat(cluster.awaitReady().records().written()).isPositive();
   }
 
   /** Control for the test above: a deletion bypasses the PDB. */
@@ -70,16 +62,17 @@ class DrainTest {
     assertThat(evicted("demo-0-4")).isTrue();
     awaitReadyWithOldProbe();
 
-    env.kubernetes().store().delete(StoreWriter.USER, key("demo-0-3"), WriteCondition.ANY);
-    await(
-        "reported",
+    cluster.deletePod("demo-0-3");
+    cluster.await(
         () ->
-            condition(ConditionType.DATA_AT_RISK)
+            cluster
+                .condition(ConditionType.DATA_AT_RISK)
                 .filter(risk -> risk.reason().equals("RecordsMayBeLost"))
                 .isPresent());
 
-    assertThat(condition(ConditionType.DATA_AT_RISK).orElseThrow().message())
+    assertThat(cluster.condition(ConditionType.DATA_AT_RISK).orElseThrow().message())
         .contains("demo-0-3", "demo-0-4");
+    cluster.acceptDataLoss("test");
   }
 
   @Test
@@ -87,16 +80,16 @@ class DrainTest {
   void drainBlocksAndReleasesPdbThenStaysIdle() {
     assertThat(evicted("demo-0-4")).isTrue();
     long before = budgetVersion();
-    await("held", () -> most() == 0);
-    await("released", () -> most() == 1);
+    cluster.await(() -> most() == 0);
+    cluster.await(() -> most() == 1);
     long after = budgetVersion();
     assertThat(after).isNotEqualTo(before);
 
-    env.engine().run(Duration.ofMinutes(2));
-    long writes = env.kubernetes().api().calls();
-    env.engine().run(Duration.ofHours(1));
+    cluster.advance(Duration.ofMinutes(2));
+    long writes = cluster.apiWrites();
+    cluster.advance(Duration.ofHours(1));
 
-    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
+    assertThat(cluster.apiWrites()).isEqualTo(writes);
     assertThat(budgetVersion()).isEqualTo(after);
   }
 
@@ -105,23 +98,23 @@ class DrainTest {
   void onlyPdbBlocksRandomEvictions() {
     ClientLoad many = new ClientLoad(env, "test", 1_000, TIMEOUT, "many");
     many.fill();
-    env.user().spec().image("aerospike:ce-8.1.2.0");
-    env.user().applySpec();
+    cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.0"));
     env.faultScheduler()
         .replay(
             ChoiceScript.NONE.action("pod faults", 1, "PT0S", "POD_EVICTED", "pod", "demo-0-0"));
-    await("a pod is disrupted", () -> !new TrueClusterHealth(env).isHealthy());
+    cluster.await(() -> !new TrueClusterHealth(env).isHealthy());
     new PodFaults(env).plan(1, TIMEOUT);
-    env.engine().run(Duration.ofSeconds(2));
+    cluster.advance(Duration.ofSeconds(2));
     assertThat(env.faultScheduler().fired()).isEmpty();
 
     env.operator().lease().setHeld(false);
-    env.engine().run(Duration.ofSeconds(1));
+    cluster.advance(Duration.ofSeconds(1));
     env.user().delete("PodDisruptionBudget", budget().key().name());
-    await("evicted", () -> !env.faultScheduler().fired().isEmpty());
+    cluster.await(() -> !env.faultScheduler().fired().isEmpty());
 
-    env.engine().run(Duration.ofMinutes(10));
+    cluster.advance(Duration.ofMinutes(10));
     assertThat(many.lost()).isNotEmpty();
+    cluster.acceptDataLoss("test");
   }
 
   @ParameterizedTest
@@ -130,41 +123,39 @@ class DrainTest {
   void drainsLoseNoRecordWhileTheSpecIsNotApplied(NodeDrains.Mode mode) {
     assertThat(new NodeDrains(env).run(mode, 3, TIMEOUT)).isEqualTo(3);
 
-    await("healthy", () -> new TrueClusterHealth(env).isHealthy());
-    acknowledged.requireAll();
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.await(() -> new TrueClusterHealth(env).isHealthy());
+    assertThat(cluster.records().written()).isPositive();
+    assertThat(cluster.client().missing()).isZero();
   }
 
   @Test
   @Tag("full")
   void blocksSecondEvictionWithoutTheOperatorWhileARackHasNoPod() {
-    env.user().spec().racks(5);
-    env.user().applySpec();
-    await("one pod per rack", () -> env.kubernetes().store().list(Kinds.STATEFUL_SET).size() == 5);
-    env.engine().run(TIMEOUT);
-    env.operator().stop();
+    cluster.edit(spec -> spec.racks(5));
+    cluster.await(() -> env.kubernetes().store().list(Kinds.STATEFUL_SET).size() == 5);
+    cluster.advance(TIMEOUT);
+    cluster.stopOperator();
     assertThat(evicted("demo-1-0")).isTrue();
 
-    await("deleted", () -> env.kubernetes().store().get(key("demo-1-0")).isEmpty());
+    cluster.await(() -> env.kubernetes().store().get(key("demo-1-0")).isEmpty());
 
     assertThat(evicted("demo-2-0")).isFalse();
   }
 
   @Test
   void detectsPdbThatIsFrozenWhileTheBreakerIsOpen() {
+    cluster.expectViolations("PdbOracle", "EvictionOracle");
     SafetyBugs.pdbFrozenWhileOpen().apply(env);
 
     new NodeDrains(env).run(NodeDrains.Mode.BREAKER_OPEN, 3, TIMEOUT);
 
-    assertThat(oracles.violations().all())
-        .extracting(OracleViolation::oracle)
-        .contains("PdbOracle", "EvictionOracle");
+    cluster.acceptDataLoss("test");
   }
 
   /** The PDB alone must protect pods whose probe does not wait for migrations, such as ACKO's. */
   private void awaitReadyWithOldProbe() {
     env.kubernetes().setJoinCheck(_ -> true);
-    await("ready again", () -> env.user().pods().stream().filter(DrainTest::ready).count() == 5);
+    cluster.await(() -> cluster.pods().stream().filter(Pod::ready).count() == 5);
   }
 
   private boolean evicted(String pod) {
@@ -186,25 +177,5 @@ class DrainTest {
 
   private long budgetVersion() {
     return budget().version();
-  }
-
-  private static boolean ready(StoredObject pod) {
-    return pod.pod().ready() && !pod.terminating();
-  }
-
-  private Optional<ClusterPhase> phase() {
-    return env.user().cluster().flatMap(one -> one.clusterStatus().phase());
-  }
-
-  private Optional<Condition> condition(ConditionType type) {
-    return env.user().cluster().flatMap(one -> one.clusterStatus().condition(type));
-  }
-
-  private Status truth(ConditionType type) {
-    return condition(type).map(Condition::status).orElse(Status.UNKNOWN);
-  }
-
-  private void await(String what, BooleanSupplier done) {
-    assertThat(env.engine().runUntil(done::getAsBoolean, TIMEOUT)).as(what).isTrue();
   }
 }

@@ -8,24 +8,23 @@ import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Aerospike nodes that the operator does not manage, or that a user reconfigured manually. */
+@SimulationTest
 class ForeignNodeTest {
   private static final ObjectKey FIRST =
       new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), "demo-0-0");
@@ -34,33 +33,12 @@ class ForeignNodeTest {
       new ObjectNames(SimulationEnvironment.CLUSTER).configMap(0).name();
   private static final String OUTSIDE = "192.0.2.1";
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 100);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(7);
+  private final SimulationEnvironment env = cluster.env();
 
   @BeforeEach
   void aClusterOfThree() {
-    env.operator().start();
-    env.user().applySpec();
-    awaitCompleted();
-  }
-
-  private void awaitCompleted() {
-    assertThat(env.engine().runUntil(this::isCompleted, Duration.ofMinutes(15)))
-        .as(status().phaseReason())
-        .isTrue();
-  }
-
-  private boolean isCompleted() {
-    return status().phase().equals(Optional.of(ClusterPhase.COMPLETED));
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
-  }
-
-  private SortedSet<String> pods() {
-    SortedSet<String> uids = new TreeSet<>();
-    env.user().pods().forEach(pod -> uids.add(pod.uid().text()));
-    return uids;
+    cluster.withTimeout(Duration.ofMinutes(15)).start();
   }
 
   /** Starts a server outside Kubernetes with the identity of the given pod. */
@@ -87,12 +65,10 @@ class ForeignNodeTest {
   }
 
   private void changeWaits(String reason, String expectedText) {
-    SortedSet<String> before = pods();
-    env.user().spec().pullSecret("label");
-    env.user().applySpec();
-    env.engine().run(Duration.ofMinutes(40));
-    assertThat(pods()).isEqualTo(before);
-    Condition held = status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
+    List<String> before = cluster.podUids();
+    cluster.edit(spec -> spec.pullSecret("label")).advance(Duration.ofMinutes(40));
+    assertThat(cluster.podUids()).isEqualTo(before);
+    Condition held = cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
     assertThat(held.reason()).isEqualTo(reason);
     assertThat(held.message()).contains(expectedText);
   }
@@ -104,10 +80,9 @@ class ForeignNodeTest {
     changeWaits("ClusterSizeMismatch", "cluster size 4, but the cluster has 3 pods");
 
     env.aerospike().mesh().stop(foreign, true, env.engine().now().toEpochMilli());
-    SortedSet<String> before = pods();
-    env.engine().run(Duration.ofMinutes(1));
-    awaitCompleted();
-    assertThat(pods()).doesNotContainAnyElementsOf(before);
+    List<String> before = cluster.podUids();
+    cluster.advance(Duration.ofMinutes(1)).awaitReady();
+    assertThat(cluster.podUids()).doesNotContainAnyElementsOf(before);
   }
 
   @Test
@@ -118,8 +93,7 @@ class ForeignNodeTest {
     changeWaits("DuplicateNodeId", "demo-0-0 detects two Aerospike nodes with the same node-id");
 
     env.aerospike().mesh().stop(duplicate, true, env.engine().now().toEpochMilli());
-    env.engine().run(Duration.ofMinutes(1));
-    awaitCompleted();
+    cluster.advance(Duration.ofMinutes(1)).awaitReady();
   }
 
   /**
@@ -127,16 +101,16 @@ class ForeignNodeTest {
    */
   @Test
   void stalledMigrationsRecoverWithoutARestart() {
-    SortedSet<String> before = pods();
+    List<String> before = cluster.podUids();
     type("demo-0-1", "set-config:context=namespace;namespace=test;replication-factor=3");
     before.forEach(_ -> env.user().pods().forEach(pod -> type(pod.key().name(), "recluster:")));
-    env.engine().run(Duration.ofMinutes(1));
+    cluster.advance(Duration.ofMinutes(1));
     assertThat(env.aerospike().info(FIRST, "statistics").orElseThrow())
         .contains("migrate_allowed=false");
 
-    awaitCompleted();
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
 
-    assertThat(pods()).isEqualTo(before);
+    assertThat(cluster.podUids()).isEqualTo(before);
     assertThat(env.aerospike().info(FIRST, "statistics").orElseThrow())
         .contains("migrate_allowed=true");
   }

@@ -3,11 +3,10 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.oracle.Exemption;
-import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.Category;
@@ -34,15 +33,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes that once lost or reverted writes, under the client and oracles of the random runs. */
+@SimulationTest
 class HistoryScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final Duration A_WHILE = Duration.ofMinutes(3);
   private static final long HALF_GIB = 512L << 20;
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 300);
-  private final OracleSet oracles = new OracleSet(env);
-  private final HistoryLoad load = new HistoryLoad(env, oracles);
-  private final SpecBuilder spec = env.user().spec();
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(7);
+  private final HistoryLoad load = new HistoryLoad(cluster.env(), cluster.oracles());
+  private final SpecBuilder spec = cluster.spec();
 
   @Test
   void restartKeepsRewrittenKeys() {
@@ -52,19 +51,20 @@ class HistoryScenarioTest {
     spec.pullSecret("now");
     converge();
 
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   @Test
   @Tag("full")
   void historyOracleDetectsRewrittenKeysThatLoseByGeneration() {
+    cluster.expectViolations("HistoryOracle");
     spec.pvcs(true).conflictsByGeneration();
     create();
 
     spec.pullSecret("now");
     converge();
 
-    assertThat(violations()).contains("HistoryOracle");
+    end();
   }
 
   @ParameterizedTest(name = "recreated: {0}")
@@ -76,17 +76,17 @@ class HistoryScenarioTest {
     spec.size(2).racks(2);
     converge();
     if (recreated) {
-      env.user().deleteCluster();
-      env.engine().run(A_WHILE);
+      cluster.env().user().deleteCluster();
+      cluster.advance(A_WHILE);
     }
 
     spec.size(3).racks(3);
     request();
 
     assertThat(blocked().reason()).isEqualTo("StalePVC");
-    new StatusFollower(env).deleteStalePvcs();
+    new StatusFollower(cluster.env()).deleteStalePvcs();
     converge();
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   @Test
@@ -99,22 +99,24 @@ class HistoryScenarioTest {
     spec.racks(2);
     converge();
 
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   @Test
   void newPodStartsNoServerWhileItReachesNoMember() {
     create();
-    env.aerospike()
+    cluster
+        .env()
+        .aerospike()
         .mesh()
-        .resolveNoNames(env.engine().now().plus(A_WHILE).plusSeconds(10).toEpochMilli());
+        .resolveNoNames(cluster.env().engine().now().plus(A_WHILE).plusSeconds(10).toEpochMilli());
 
     spec.size(4);
     request();
 
-    assertThat(env.aerospike().mesh().running()).hasSize(3);
+    assertThat(cluster.env().aerospike().mesh().running()).hasSize(3);
     converge();
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   @Test
@@ -122,7 +124,7 @@ class HistoryScenarioTest {
     spec.expiration(true).storageEngine(evictingAt(25));
     create();
     load.addEvictable(1_000);
-    env.aerospike().mesh().setRecordBytes(280_000);
+    cluster.env().aerospike().mesh().setRecordBytes(280_000);
 
     spec.size(2);
     request();
@@ -130,7 +132,7 @@ class HistoryScenarioTest {
     assertThat(blocked().reason()).isEqualTo("CapacityThreshold");
     spec.dynamicConfig(true).storageEngine(evictingAt(50));
     converge();
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   @Test
@@ -139,14 +141,14 @@ class HistoryScenarioTest {
     spec.expiration(true).storageEngine(evictingAt(25));
     create();
     load.addEvictable(1_000);
-    env.aerospike().mesh().setRecordBytes(280_000);
+    cluster.env().aerospike().mesh().setRecordBytes(280_000);
     spec.replicationFactor(3);
     request();
 
-    env.user().delete(Kinds.POD, env.user().pods().getFirst().key().name());
-    env.engine().run(A_WHILE);
+    cluster.deletePod(cluster.pods().getFirst().name());
+    cluster.advance(A_WHILE);
 
-    assertThat(env.aerospike().mesh().running())
+    assertThat(cluster.env().aerospike().mesh().running())
         .isNotEmpty()
         .allMatch(server -> server.setting("test", "replication-factor") == 2);
   }
@@ -156,14 +158,16 @@ class HistoryScenarioTest {
     spec.pvcs(true).expiration(true);
     create();
     load.addEvictable(100);
-    env.engine().run(Duration.ofSeconds(10));
+    cluster.advance(Duration.ofSeconds(10));
 
-    env.user().delete(Kinds.POD, env.user().pods().getLast().key().name());
-    env.engine().runUntil(() -> env.aerospike().mesh().running().size() == 2, TIMEOUT);
+    cluster.deletePod(cluster.pods().getLast().name());
+    cluster
+        .withTimeout(TIMEOUT)
+        .await(() -> cluster.env().aerospike().mesh().running().size() == 2);
     evictRecordsThatExpireWithin(Duration.ofDays(30));
-    env.engine().run(A_WHILE);
+    cluster.advance(A_WHILE);
 
-    assertThat(env.aerospike().mesh().running())
+    assertThat(cluster.env().aerospike().mesh().running())
         .hasSize(3)
         .allMatch(server -> server.namespaces().getFirst().record("evictable-0").isEmpty())
         .allMatch(server -> server.namespaces().getFirst().evicted() > 0);
@@ -174,23 +178,23 @@ class HistoryScenarioTest {
   @Tag("full")
   void serversStopOnlyAfterTheCutoffOfAnEvictionIsRemoved(boolean hibernates) {
     spec.size(hibernates ? 3 : 1).pvcs(true).expiration(true);
-    env.operator().start();
+    cluster.startOperator();
     converge();
     evictRecordsThatExpireWithin(Duration.ofDays(30));
     load.begin();
     load.addEvictable(100);
 
     spec.pullSecret("now").hibernated(hibernates);
-    env.user().edit(cluster -> cluster.with("spec", spec.build()));
-    env.user().allowDataLoss(List.of());
-    env.engine().run(A_WHILE);
+    cluster.env().user().edit(stored -> stored.with("spec", spec.build()));
+    cluster.env().user().allowDataLoss(List.of());
+    cluster.advance(A_WHILE);
 
     assertThat(blocked().reason()).isEqualTo("CapacityThreshold");
-    new StatusFollower(env).runInfoCommands();
+    new StatusFollower(cluster.env()).runInfoCommands();
     converge();
     spec.hibernated(false);
     converge();
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   static Stream<Consumer<SpecBuilder>> changesBesideSmallerMemory() {
@@ -205,16 +209,16 @@ class HistoryScenarioTest {
     spec.size(2).expiration(true).storageEngine(evictingAt(25));
     create();
     load.addEvictable(1_000);
-    env.aerospike().mesh().setRecordBytes(150_000);
-    env.engine().run(A_WHILE);
+    cluster.env().aerospike().mesh().setRecordBytes(150_000);
+    cluster.advance(A_WHILE);
 
     change.accept(spec.extraBytes(-HALF_GIB));
     request();
 
     assertThat(blocked().reason()).isEqualTo("SpecWouldLoseData");
-    env.aerospike().mesh().setRecordBytes(50_000);
+    cluster.env().aerospike().mesh().setRecordBytes(50_000);
     converge();
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   static Stream<Arguments> editsOfAHibernatedCluster() {
@@ -238,22 +242,21 @@ class HistoryScenarioTest {
         one -> one.racks(1).pvcs(true).expiration(true).storageEngine(evictingAt(25));
     initial.apply(spec);
     create();
-    interrupted.accept(spec);
-    env.user().applySpec();
-    env.engine().runUntil(this::hasUnreadyPod, TIMEOUT);
+    cluster.edit(interrupted);
+    cluster.withTimeout(TIMEOUT).await(this::hasUnreadyPod);
     spec.hibernated(true);
     converge();
 
-    env.user().wipeStatus();
+    cluster.env().user().wipeStatus();
     SpecBuilder edited = initial.apply(new SpecBuilder());
     unsafe.accept(edited);
-    env.user().edit(cluster -> cluster.with("spec", edited.build()));
-    assertThat(env.engine().runUntil(this::resumesOrRejectsSmallerFiles, TIMEOUT)).isTrue();
-    env.engine().run(A_WHILE);
+    cluster.env().user().edit(stored -> stored.with("spec", edited.build()));
+    cluster.withTimeout(TIMEOUT).await(this::resumesOrRejectsSmallerFiles);
+    cluster.advance(A_WHILE);
 
     spec.hibernated(false);
     converge();
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   @Test
@@ -267,23 +270,25 @@ class HistoryScenarioTest {
     spec.size(2).racks(1).replicationFactor(2).hibernated(false);
     converge();
 
-    assertThat(violations()).isEmpty();
+    end();
   }
 
   /** Validation compares with the spec with which the cluster stopped, also without a status. */
   private boolean resumesOrRejectsSmallerFiles() {
-    String error = env.user().cluster().orElseThrow().clusterStatus().lastReconcileError();
-    return !env.user().pods().isEmpty() || error.contains("cannot be reduced");
+    String error = cluster.status().lastReconcileError();
+    return !cluster.env().user().pods().isEmpty() || error.contains("cannot be reduced");
   }
 
   private boolean hasUnreadyPod() {
-    return env.user().pods().stream().anyMatch(pod -> !pod.pod().ready());
+    return cluster.env().user().pods().stream().anyMatch(pod -> !pod.pod().ready());
   }
 
   private void evictRecordsThatExpireWithin(Duration ttl) {
-    env.aerospike()
+    cluster
+        .env()
+        .aerospike()
         .info(
-            env.user().pods().getFirst().key(),
+            cluster.env().user().pods().getFirst().key(),
             "eviction-reset:namespace=test;ttl=" + ttl.toSeconds());
   }
 
@@ -291,20 +296,20 @@ class HistoryScenarioTest {
   void drainOfTheOnlyReplicaNeedsTheCommandInTheStatus() {
     spec.replicationFactor(1);
     create();
-    env.engine().run(Duration.ofSeconds(10));
-    NodeFaults machines = new NodeFaults(env);
-    assertThat(machines.drain(env.user().pods().getFirst())).isFalse();
+    cluster.advance(Duration.ofSeconds(10));
+    NodeFaults machines = new NodeFaults(cluster.env());
+    assertThat(machines.drain(cluster.env().user().pods().getFirst())).isFalse();
 
     String message = blocked().message();
-    new ResourceFixtures(env)
+    new ResourceFixtures(cluster.env())
         .annotate(DataLossOverride.ANNOTATION, message.substring(message.lastIndexOf('=') + 1));
-    env.engine().run(Duration.ofSeconds(10));
+    cluster.advance(Duration.ofSeconds(10));
 
-    assertThat(machines.drain(env.user().pods().getFirst())).isTrue();
-    env.engine().run(A_WHILE);
-    assertThat(machines.drain(env.user().pods().getLast())).isFalse();
-    assertThat(violations()).isEmpty();
-    assertThat(oracles.exemptions().counts()).containsKey(Exemption.USER_CONSENT);
+    assertThat(machines.drain(cluster.env().user().pods().getFirst())).isTrue();
+    cluster.advance(A_WHILE);
+    assertThat(machines.drain(cluster.env().user().pods().getLast())).isFalse();
+    end();
+    assertThat(cluster.oracles().exemptions().counts()).containsKey(Exemption.USER_CONSENT);
   }
 
   @Test
@@ -316,8 +321,8 @@ class HistoryScenarioTest {
     spec.pullSecret("now");
     converge();
 
-    assertThat(violations()).isEmpty();
-    assertThat(oracles.exemptions().counts()).containsKey(Exemption.REFILL_ABANDONED);
+    end();
+    assertThat(cluster.oracles().exemptions().counts()).containsKey(Exemption.REFILL_ABANDONED);
   }
 
   @Test
@@ -337,30 +342,30 @@ class HistoryScenarioTest {
       converge();
       assertThat(tolerance().lostWithZone().values()).containsOnly(0);
     }
-    env.user().pods().stream()
+    cluster.env().user().pods().stream()
         .filter(pod -> SimulatedKubernetes.zoneOf(pod.pod().node()).equals("east"))
-        .forEach(new NodeFaults(env)::failNode);
-    env.engine().run(A_WHILE);
+        .forEach(new NodeFaults(cluster.env())::failNode);
+    cluster.advance(A_WHILE);
     converge();
 
-    assertThat(violations()).isEmpty();
-    assertThat(status().problem(Category.DATA_LOSS)).isEmpty();
-    assertThat(oracles.exemptions().counts())
+    end();
+    assertThat(cluster.status().problem(Category.DATA_LOSS)).isEmpty();
+    assertThat(cluster.oracles().exemptions().counts())
         .doesNotContainKeys(Exemption.ALL_REPLICAS_FAILED, Exemption.FAILURE_NOT_OBSERVED);
   }
 
   @Test
   @Tag("full")
   void sharedMachineIsAProblemOnceThereAreOthersUntilItsRemedyIsApplied() {
-    List<String> all = env.kubernetes().nodes();
-    env.kubernetes().setNodes(all.subList(0, 1));
+    List<String> all = cluster.env().kubernetes().nodes();
+    cluster.env().kubernetes().setNodes(all.subList(0, 1));
     create();
     assertThat(tolerance().lostWithNode()).containsEntry("host-a", 100);
-    assertThat(status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
+    assertThat(cluster.status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
 
-    env.kubernetes().setNodes(all);
-    env.engine().run(A_WHILE);
-    assertThat(status().problem(Reason.REPLICAS_ON_ONE_NODE)).isPresent();
+    cluster.env().kubernetes().setNodes(all);
+    cluster.advance(A_WHILE);
+    assertThat(cluster.status().problem(Reason.REPLICAS_ON_ONE_NODE)).isPresent();
 
     spec.override(
         spec.build()
@@ -369,55 +374,61 @@ class HistoryScenarioTest {
                     "podSpec", JsonObject.build().put("multiPodPerHost", false).build())));
     converge();
     assertThat(tolerance().lostWithNode().values()).containsOnly(0);
-    assertThat(status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
+    assertThat(cluster.status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
   }
 
   @Test
   void falseClaimOfFaultToleranceIsAViolation() {
+    cluster.expectViolations("FaultToleranceOracle");
     FaultTolerance claim =
         new FaultTolerance(new TreeMap<>(Map.of("host-a", 0)), new TreeMap<>(), new TreeMap<>());
-    env.operator()
+    cluster
+        .env()
+        .operator()
         .injectedBug(
             InjectedBugs.alteringStatus(
                 status -> status.toBuilder().faultTolerance(Optional.of(claim)).build()));
-    env.kubernetes().setNodes(List.of("host-a"));
+    cluster.env().kubernetes().setNodes(List.of("host-a"));
     create();
     request();
 
-    assertThat(violations()).contains("FaultToleranceOracle");
+    end();
   }
 
   @Test
   void falseCountOfCopiesIsAViolation() {
+    cluster.expectViolations("FaultToleranceOracle");
     Copies claim = new Copies.Counted(3, Copies.Medium.PERSISTENT, List.of());
-    env.operator()
+    cluster
+        .env()
+        .operator()
         .injectedBug(
             InjectedBugs.alteringStatus(
                 status -> status.toBuilder().copies(new TreeMap<>(Map.of("test", claim))).build()));
     create();
     request();
 
-    assertThat(violations()).contains("FaultToleranceOracle");
+    end();
   }
 
   private FaultTolerance tolerance() {
-    return status().faultTolerance().orElseThrow();
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
+    return cluster.status().faultTolerance().orElseThrow();
   }
 
   @Test
   @Tag("full")
   void exemptionWithoutItsNoticeIsAViolation() {
-    env.operator().injectedBug(InjectedBugs.alteringStatus(HistoryScenarioTest::withoutDataAtRisk));
+    cluster.expectViolations("ExemptionOracle");
+    cluster
+        .env()
+        .operator()
+        .injectedBug(InjectedBugs.alteringStatus(HistoryScenarioTest::withoutDataAtRisk));
     create();
 
-    env.user().pods().forEach(pod -> env.user().delete(Kinds.POD, pod.key().name()));
-    env.engine().run(A_WHILE);
+    cluster.pods().forEach(pod -> cluster.deletePod(pod.name()));
+    cluster.advance(A_WHILE);
 
-    assertThat(violations()).contains("ExemptionOracle");
+    end();
   }
 
   private static ClusterStatus withoutDataAtRisk(ClusterStatus status) {
@@ -431,33 +442,28 @@ class HistoryScenarioTest {
   }
 
   private void create() {
-    env.operator().start();
+    cluster.startOperator();
     converge();
     load.begin();
   }
 
   private void request() {
-    env.user().applySpec();
-    env.engine().run(A_WHILE);
+    cluster.edit(_ -> {});
+    cluster.advance(A_WHILE);
   }
 
   private void converge() {
-    env.user().applySpec();
-    oracles.convergence().requireWithin(TIMEOUT);
+    cluster.edit(_ -> {});
+    cluster.oracles().convergence().requireWithin(TIMEOUT);
   }
 
   private Condition blocked() {
-    return env.user()
-        .cluster()
-        .orElseThrow()
-        .clusterStatus()
-        .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-        .orElseThrow();
+    return cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).orElseThrow();
   }
 
-  private List<String> violations() {
-    env.engine().run(Duration.ofSeconds(30));
-    oracles.ended();
-    return oracles.violations().all().stream().map(OracleViolation::oracle).toList();
+  /** Unlike the final checks of every test, this also requires a closed breaker. */
+  private void end() {
+    cluster.advance(Duration.ofSeconds(30));
+    cluster.oracles().ended();
   }
 }

@@ -2,53 +2,52 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Labels and volume sizes change without a restart, and a larger file waits for its volume. */
+@SimulationTest
 class InPlaceChangeTest {
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 300);
-  private final OracleSet oracles = new OracleSet(env);
-  private final SpecBuilder spec = env.user().spec().size(2).pvcs(true).label("old", "1");
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(5);
+  private final SimulationEnvironment env = cluster.env();
+
   private final ObjectStore store = env.kubernetes().store();
-  private List<Uid> first = List.of();
+  private List<String> first = List.of();
 
   @BeforeEach
   void create() {
-    env.operator().start();
-    apply();
-    first = pods();
+    cluster.spec().size(2).pvcs(true).label("old", "1");
+    cluster.create().advance(Duration.ofMinutes(5));
+    first = cluster.podUids();
   }
 
   @AfterEach
   void endsCompleted() {
-    assertThat(status().phase()).contains(ClusterPhase.COMPLETED);
-    assertThat(status().problem(Category.REVISION)).isEmpty();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().problem(Category.REVISION)).isEmpty();
   }
 
   @Test
   void labelsAreAddedAndRemoved() {
-    spec.withoutLabels().label("new", "2");
-    apply();
+    apply(spec -> spec.withoutLabels().label("new", "2"));
 
-    assertThat(pods()).hasSize(2).isEqualTo(first);
-    assertThat(oracles.violations().all()).isEmpty();
+    assertThat(cluster.podUids()).hasSize(2).isEqualTo(first);
     for (StoredObject pod : store.list(Kinds.POD)) {
       assertThat(pod.label("new")).contains("2");
       assertThat(pod.label("old")).isEmpty();
@@ -60,37 +59,32 @@ class InPlaceChangeTest {
   void largerFileWaitsForTheCapacity() {
     expandSlowly();
 
-    env.engine().run(Duration.ofMinutes(20));
-    assertThat(pods()).doesNotContainAnyElementsOf(first);
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.advance(Duration.ofMinutes(20));
+    assertThat(cluster.podUids()).doesNotContainAnyElementsOf(first);
   }
 
   @Test
   @Tag("full")
   void largerFileAlsoWaitsForTheVolumesOfARemovedRack() {
-    spec.racks(1);
+    cluster.spec().racks(1);
     expandSlowly();
 
     env.kubernetes().delayVolumesBy(Duration.ZERO);
-    env.engine().run(Duration.ofMinutes(30));
-    assertThat(pods()).hasSize(2).doesNotContainAnyElementsOf(first);
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.advance(Duration.ofMinutes(30));
+    assertThat(cluster.podUids()).hasSize(2).doesNotContainAnyElementsOf(first);
   }
 
   @Test
   void resumeDoesNotWaitForTheCapacityOfALargerFile() {
-    spec.hibernated(true);
-    apply();
+    apply(spec -> spec.hibernated(true));
 
     env.kubernetes().delayVolumesBy(Duration.ofMinutes(15));
-    spec.hibernated(false).storageFactor(3);
-    apply();
-    assertThat(pods()).hasSize(2);
-    assertThat(status().problem(Reason.WAITING_FOR_VOLUME_EXPANSION)).isPresent();
+    apply(spec -> spec.hibernated(false).storageFactor(3));
+    assertThat(cluster.podUids()).hasSize(2);
+    assertThat(cluster.status().problem(Reason.WAITING_FOR_VOLUME_EXPANSION)).isPresent();
 
-    env.engine().run(Duration.ofMinutes(20));
-    assertThat(pods()).hasSize(2);
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.advance(Duration.ofMinutes(20));
+    assertThat(cluster.podUids()).hasSize(2);
   }
 
   @Test
@@ -98,9 +92,8 @@ class InPlaceChangeTest {
   void unfinishedExpansionCanBeReverted() {
     expandSlowly();
 
-    spec.storageFactor(1);
-    apply();
-    assertThat(pods()).isEqualTo(first);
+    apply(spec -> spec.storageFactor(1));
+    assertThat(cluster.podUids()).isEqualTo(first);
   }
 
   @Test
@@ -115,33 +108,22 @@ class InPlaceChangeTest {
         store.list(Kinds.STATEFUL_SET).iterator().next().key(),
         WriteCondition.ANY,
         set -> set.overlaidBy(JsonObject.of("spec", JsonObject.of("template", template))));
-    apply();
+    cluster.advance(Duration.ofMinutes(5));
 
-    assertThat(pods()).isEqualTo(first);
-    assertThat(store.list(Kinds.EVENT))
-        .filteredOn(event -> event.body().has("reason", "RolloutRestartIgnored"))
-        .hasSize(1);
+    assertThat(cluster.podUids()).isEqualTo(first);
+    assertThat(cluster.events("RolloutRestartIgnored")).hasSize(1);
   }
 
   private void expandSlowly() {
     env.kubernetes().delayVolumesBy(Duration.ofMinutes(15));
-    spec.storageFactor(3);
-    apply();
-    assertThat(pods()).isEqualTo(first);
-    assertThat(status().problem(Reason.WAITING_FOR_VOLUME_EXPANSION).orElseThrow().message())
+    apply(spec -> spec.storageFactor(3));
+    assertThat(cluster.podUids()).isEqualTo(first);
+    assertThat(
+            cluster.status().problem(Reason.WAITING_FOR_VOLUME_EXPANSION).orElseThrow().message())
         .contains("data-vol-demo-0-0 has 10Gi of 30Gi");
   }
 
-  private void apply() {
-    env.user().applySpec();
-    env.engine().run(Duration.ofMinutes(5));
-  }
-
-  private List<Uid> pods() {
-    return env.user().pods().stream().map(StoredObject::uid).toList();
-  }
-
-  private ClusterStatus status() {
-    return store.list(Kinds.CLUSTER).iterator().next().clusterStatus();
+  private void apply(Consumer<SpecBuilder> change) {
+    cluster.edit(change).advance(Duration.ofMinutes(5));
   }
 }

@@ -2,8 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -15,9 +15,7 @@ import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -30,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An object that cannot be written holds up only what depends on it. */
+@SimulationTest
 class LocalFailureTest {
   private static final String SERVICE = ObjectKind.SERVICE.kind();
   private static final String METRICS = "demo-metrics";
@@ -37,99 +36,90 @@ class LocalFailureTest {
       JsonObject.of("metadata", JsonObject.of("annotations", JsonObject.of("a", "b")));
   private static final JsonObject ENABLED = JsonObject.build().put("enabled", true).build();
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(7), 20_000);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(7);
+  private final SimulationEnvironment env = cluster.env();
   private final List<Instant> attempts = new ArrayList<>();
   private boolean failing = true;
 
   @BeforeEach
   void createCluster() {
-    env.user().spec().size(3);
-    env.operator().start();
-    env.user().applySpec();
-    await(this::isCompleted);
-    env.engine().run(Duration.ofMinutes(1));
+    cluster.spec().size(3);
+    cluster.withTimeout(Duration.ofMinutes(20)).start();
+    cluster.advance(Duration.ofMinutes(1));
   }
 
   @Test
   @Tag("full")
   void racksAreReplacedAndPodsRestartedWhileAServiceKeepsFailing() {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     fail(SERVICE, "demo", ApiFault.webhookDown());
-    env.user()
-        .spec()
-        .size(4)
-        .racks(2)
-        .breaker(JsonObject.build().put("failureThreshold", 2).build());
+    cluster.spec().size(4).racks(2).breaker(JsonObject.build().put("failureThreshold", 2).build());
     apply("headlessService", ANNOTATED);
 
-    await(() -> isReplaced(old, 4));
-    assertThat(status().failedReconcileCount()).isGreaterThan(2).isEqualTo(attempts.size());
-    assertThat(status().phaseReason()).contains("failed calling webhook");
+    cluster.await(() -> isReplaced(old, 4));
+    assertThat(cluster.status().failedReconcileCount()).isGreaterThan(2).isEqualTo(attempts.size());
+    assertThat(cluster.status().phaseReason()).contains("failed calling webhook");
 
-    await(() -> status().breaker().state() instanceof BreakerOpenState);
+    cluster.await(() -> cluster.status().breaker().state() instanceof BreakerOpenState);
   }
 
   @Test
   @Tag("full")
   void aRollingRestartIsNotStarvedByFrequentRetries() {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     fail(SERVICE, "demo", ApiFault.serverError());
-    env.user()
-        .spec()
-        .protoFdMax(20_000)
-        .breaker(JsonObject.build().put("maxBackoff", "1s").build());
+    cluster.spec().protoFdMax(20_000).breaker(JsonObject.build().put("maxBackoff", "1s").build());
     apply("headlessService", ANNOTATED);
 
-    await(() -> isReplaced(old, 3));
+    cluster.await(() -> isReplaced(old, 3));
     assertThat(attempts).hasSizeGreaterThan(10);
   }
 
   @Test
   @Tag("full")
   void aFailingConfigMapHoldsUpTheStatefulSetAndTheRestart() {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     fail(ObjectKind.CONFIG_MAP.kind(), "demo-0-config", ApiFault.serverError());
-    env.user().spec().size(4).protoFdMax(20_000);
-    env.user().applySpec();
+    cluster.edit(spec -> spec.size(4).protoFdMax(20_000));
 
-    await(() -> status().breaker().state() instanceof BreakerOpenState);
+    cluster.await(() -> cluster.status().breaker().state() instanceof BreakerOpenState);
     assertThat(attempts).hasSize(10);
-    assertThat(podUids()).isEqualTo(old);
+    assertThat(cluster.podUids()).isEqualTo(old);
   }
 
   @Test
   @Tag("full")
   void aFailingPdbHoldsUpTheRestartButNotAScaleUp() {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     fail(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb", ApiFault.serverError());
-    env.user().spec().protoFdMax(20_000);
-    env.user().applySpec();
-    await(() -> attempts.size() > 2);
-    env.user().spec().size(4);
-    env.user().applySpec();
+    cluster.edit(spec -> spec.protoFdMax(20_000));
+    cluster.await(() -> attempts.size() > 2);
+    cluster.edit(spec -> spec.size(4));
 
-    await(() -> status().size() == 4);
-    env.engine().run(Duration.ofMinutes(5));
-    assertThat(podUids()).containsAll(old);
+    cluster.await(() -> cluster.status().size() == 4);
+    cluster.advance(Duration.ofMinutes(5));
+    assertThat(cluster.podUids()).containsAll(old);
   }
 
   @Test
   @Tag("full")
   void retryAfterIsHonoredAndNeverCounted() {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     Duration retryAfter = Duration.ofSeconds(20);
     fail(SERVICE, "demo", ApiFault.throttled(retryAfter));
-    env.user().spec().protoFdMax(20_000);
+    cluster.spec().protoFdMax(20_000);
     apply("headlessService", ANNOTATED);
 
-    await(() -> !status().breaker().isClean() || (attempts.size() > 15 && isReplaced(old, 3)));
-    assertThat(status().breaker().isClean()).isTrue();
-    assertThat(status().phaseReason()).contains("Service/demo", "429");
+    cluster.await(
+        () ->
+            !cluster.status().breaker().isClean() || (attempts.size() > 15 && isReplaced(old, 3)));
+    assertThat(cluster.status().breaker().isClean()).isTrue();
+    assertThat(cluster.status().phaseReason()).contains("Service/demo", "429");
     for (int i = 1; i < attempts.size(); i++) {
       assertThat(attempts.get(i)).isAfterOrEqualTo(attempts.get(i - 1).plus(retryAfter));
     }
     failing = false;
-    await(this::isCompleted);
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
   }
 
   @Test
@@ -143,7 +133,7 @@ class LocalFailureTest {
     assertOnlyMonitoringIsDegraded(METRICS);
 
     env.user().delete(SERVICE, METRICS);
-    await(() -> status().condition(ConditionType.DEGRADED).isEmpty());
+    cluster.await(() -> cluster.status().condition(ConditionType.DEGRADED).isEmpty());
   }
 
   @Test
@@ -160,16 +150,16 @@ class LocalFailureTest {
   @Test
   @Tag("full")
   void aWriteThatKeepsConflictingBacksOffAndStopsNoRollout() {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     fail(SERVICE, "demo", ApiFault.conflict());
-    env.user().spec().protoFdMax(20_000);
+    cluster.spec().protoFdMax(20_000);
     apply("headlessService", ANNOTATED);
 
-    env.engine().run(Duration.ofMinutes(20));
+    cluster.advance(Duration.ofMinutes(20));
 
     assertThat(isReplaced(old, 3)).isTrue();
     assertThat(attempts).hasSizeBetween(10, 35);
-    assertThat(status().breaker().isClean()).isTrue();
+    assertThat(cluster.status().breaker().isClean()).isTrue();
   }
 
   @Test
@@ -186,25 +176,26 @@ class LocalFailureTest {
             false));
     apply("headlessService", ANNOTATED);
 
-    env.engine().run(Duration.ofMinutes(20));
+    cluster.advance(Duration.ofMinutes(20));
 
     assertThat(attempts).hasSizeBetween(10, 35);
-    assertThat(status().phaseReason()).contains("Service/demo", "mutating webhook");
+    assertThat(cluster.status().phaseReason()).contains("Service/demo", "mutating webhook");
   }
 
   private void assertOnlyMonitoringIsDegraded(String cause) {
-    List<Uid> old = podUids();
+    List<String> old = cluster.podUids();
     apply("monitoring", ENABLED);
-    await(() -> isReplaced(old, 3) && isCompleted());
-    env.engine().run(Duration.ofMinutes(10));
-    long calls = env.kubernetes().api().calls();
+    cluster.await(() -> isReplaced(old, 3) && cluster.phase() == ClusterPhase.COMPLETED);
+    cluster.advance(Duration.ofMinutes(10));
+    long calls = cluster.apiWrites();
 
-    env.engine().run(Duration.ofHours(1));
+    cluster.advance(Duration.ofHours(1));
 
-    assertThat(env.kubernetes().api().calls() - calls).isBetween(1L, 14L);
-    assertThat(isCompleted()).isTrue();
-    assertThat(status().breaker()).isEqualTo(CircuitBreaker.NEW);
-    assertThat(status().problem(Reason.MONITORING_FAILED).orElseThrow().message()).contains(cause);
+    assertThat(cluster.apiWrites() - calls).isBetween(1L, 14L);
+    assertThat(cluster.phase()).isEqualTo(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().breaker()).isEqualTo(CircuitBreaker.NEW);
+    assertThat(cluster.status().problem(Reason.MONITORING_FAILED).orElseThrow().message())
+        .contains(cause);
   }
 
   private void fail(String kind, String name, ApiFault fault) {
@@ -221,30 +212,12 @@ class LocalFailureTest {
   }
 
   private void apply(String field, JsonObject value) {
-    env.user().spec().override(env.user().spec().build().with(field, value));
-    env.user().applySpec();
+    cluster.edit(spec -> spec.override(spec.build().with(field, value)));
   }
 
-  private boolean isReplaced(List<Uid> old, int size) {
-    return podUids().size() == size
-        && podUids().stream().noneMatch(old::contains)
-        && status().size() == size;
-  }
-
-  private List<Uid> podUids() {
-    return env.user().pods().stream().map(StoredObject::uid).toList();
-  }
-
-  private boolean isCompleted() {
-    return status().phase().equals(Optional.of(ClusterPhase.COMPLETED));
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().map(StoredObject::clusterStatus).orElse(ClusterStatus.NONE);
-  }
-
-  private void await(SimulationEngine.Condition condition) {
-    boolean met = env.engine().runUntil(condition, Duration.ofMinutes(20));
-    assertThat(met).as("%s: %s", status().phase(), status().phaseReason()).isTrue();
+  private boolean isReplaced(List<String> old, int size) {
+    return cluster.podUids().size() == size
+        && cluster.podUids().stream().noneMatch(old::contains)
+        && cluster.status().size() == size;
   }
 }

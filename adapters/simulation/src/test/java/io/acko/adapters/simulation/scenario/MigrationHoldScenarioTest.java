@@ -6,18 +6,16 @@ import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
-import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -29,17 +27,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three nodes at 55 %, of which two have no room for all records. */
+@SimulationTest
 class MigrationHoldScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(40);
   private static final Duration DEADLINE = Duration.ofMinutes(3);
   private static final Duration REACTION = Duration.ofSeconds(6);
   private static final String IMAGE = "aerospike:ce-8.1.2.0";
 
-  private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(5), 300, MeshSettings.slow());
-  private final OracleSet oracles = new OracleSet(env);
-  private final SpecBuilder spec = env.user().spec().gracePeriodSeconds(10).preflight(false);
-  private final ClientLoad load = new ClientLoad(env);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(5, MeshSettings.slow());
+  private final SpecBuilder spec = cluster.spec().gracePeriodSeconds(10).preflight(false);
+
   private int holds;
   private int mostThreads;
   private boolean stoppedWrites;
@@ -53,15 +50,15 @@ class MigrationHoldScenarioTest {
 
   @Test
   void drainWithoutTheOperatorHoldsUntilThePodIsBack() {
-    start(55);
-    env.operator().stop();
+    startFilledTo(55);
+    cluster.stopOperator();
 
     drain();
-    await(() -> servers().getFirst().clusterView().size() == 3);
-    env.engine().run(REACTION);
+    cluster.await(() -> servers().getFirst().clusterView().size() == 3);
+    cluster.advance(REACTION);
 
-    assertRestored();
-    await(new TrueClusterHealth(env)::isHealthy);
+    cluster.oracles().requireRuntimeConfig(cluster.env());
+    cluster.await(new TrueClusterHealth(cluster.env())::isHealthy);
     assertUnharmed();
   }
 
@@ -70,7 +67,7 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void upgradeHoldsForEachPod(boolean pvcs, boolean refill) {
     spec.pvcs(pvcs).refill(refill);
-    start(55);
+    startFilledTo(55);
 
     apply(() -> spec.image(IMAGE));
 
@@ -83,7 +80,7 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void upgradeWithRoomOnlyChangesTheSpeed(String speed, int threadsSet) {
     spec.migrationSpeed(speed);
-    start(30);
+    startFilledTo(30);
 
     apply(() -> spec.image(IMAGE));
 
@@ -95,14 +92,13 @@ class MigrationHoldScenarioTest {
   @Test
   @Tag("full")
   void higherSpeedEndsWithoutTheOperator() {
-    start(30);
-    spec.size(4);
-    env.user().applySpec();
-    await(() -> mostThreads > 1);
+    startFilledTo(30);
+    cluster.edit(it -> it.size(4));
+    cluster.await(() -> mostThreads > 1);
 
-    env.operator().stop();
-    await(new TrueClusterHealth(env)::isHealthy);
-    env.engine().run(REACTION);
+    cluster.stopOperator();
+    cluster.await(new TrueClusterHealth(cluster.env())::isHealthy);
+    cluster.advance(REACTION);
 
     assertUnharmed();
   }
@@ -112,7 +108,7 @@ class MigrationHoldScenarioTest {
   void usersSpeedIsRestoredAndNeverRaised() {
     spec.serviceParameter(MigrationRequest.THREADS, 2)
         .serviceParameter(MigrationRequest.INCOMING, 6);
-    start(55);
+    startFilledTo(55);
 
     apply(() -> spec.image(IMAGE));
 
@@ -125,12 +121,12 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void operatorTakesBackADelayedRequestThatRaisedTheUsersSpeed() {
     spec.serviceParameter(MigrationRequest.THREADS, 2);
-    start(30);
+    startFilledTo(30);
     assertThat(evict()).isTrue();
-    await(() -> servers().stream().allMatch(Server::hasMigrationsLeft));
+    cluster.await(() -> servers().stream().allMatch(Server::hasMigrationsLeft));
 
     send(MigrationRequest.FASTEST);
-    env.engine().run(REACTION);
+    cluster.advance(REACTION);
 
     assertThat(servers()).anyMatch(Server::hasMigrationsLeft);
     assertThat(servers())
@@ -142,66 +138,63 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void holdEndsAtTheDeadline(Operator operator) {
     spec.maxMigrationHold(DEADLINE);
-    start(55);
+    startFilledTo(55);
     setSchedulable(false);
     drain();
     if (operator == Operator.STOPPED) {
-      env.operator().stop();
+      cluster.stopOperator();
     }
-    spec.paused(operator == Operator.PAUSED).enterprise(operator == Operator.BREAKER_OPEN);
-    env.user().applySpec();
+    cluster.edit(
+        it -> it.paused(operator == Operator.PAUSED).enterprise(operator == Operator.BREAKER_OPEN));
 
-    env.engine().run(DEADLINE.minus(REACTION));
+    cluster.advance(DEADLINE.minus(REACTION));
     assertThat(servers()).allMatch(Server::holdsMigrations);
     assertThat(stoppedWrites).isFalse();
-    env.engine().run(REACTION.multipliedBy(2));
+    cluster.advance(REACTION.multipliedBy(2));
 
     assertThat(servers())
         .allMatch(server -> server.migrateThreads() == 1 && server.migrateMaxIncoming() == 4);
-    await(() -> servers().stream().anyMatch(server -> server.stopsWrites("test")));
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.await(() -> servers().stream().anyMatch(server -> server.stopsWrites("test")));
   }
 
   @Test
   @Tag("full")
   void raisingTheDeadlineExtendsARunningHold() {
     spec.maxMigrationHold(DEADLINE);
-    start(55);
+    startFilledTo(55);
     setSchedulable(false);
     drain();
 
-    spec.maxMigrationHold(TIMEOUT);
-    env.user().applySpec();
-    env.engine().run(DEADLINE.multipliedBy(2));
+    cluster.edit(it -> it.maxMigrationHold(TIMEOUT));
+    cluster.advance(DEADLINE.multipliedBy(2));
 
     assertThat(servers()).allMatch(Server::holdsMigrations);
-    assertThat(status().problem(Reason.MIGRATIONS_HELD)).isPresent();
+    assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD)).isPresent();
   }
 
   @Test
   @Tag("full")
   void secondFailureEndsTheHold() {
     spec.pvcs(true);
-    start(55);
+    startFilledTo(55);
     setSchedulable(false);
     drain();
-    env.operator().stop();
+    cluster.stopOperator();
 
-    env.aerospike().kill(env.user().pods().getFirst().key());
-    env.engine().run(Duration.ofSeconds(15));
+    cluster.crashPod(cluster.pods().getFirst().name());
+    cluster.advance(Duration.ofSeconds(15));
 
     assertThat(servers()).hasSize(1).noneMatch(Server::holdsMigrations);
-    assertThat(oracles.violations().all()).isEmpty();
   }
 
   @Test
   @Tag("full")
   void holdEndsIfNoPodLeaves() {
-    start(55);
+    startFilledTo(55);
     send(MigrationRequest.HOLD);
     assertThat(servers()).allMatch(Server::holdsMigrations);
 
-    env.engine().run(MigrationAgent.DEPARTURE_TIMEOUT);
+    cluster.advance(MigrationAgent.DEPARTURE_TIMEOUT);
 
     assertUnharmed();
   }
@@ -209,13 +202,13 @@ class MigrationHoldScenarioTest {
   @Test
   @Tag("full")
   void podThatLeavesJustBeforeAnUnusedHoldEndsIsStillHeldFor() {
-    start(55);
+    startFilledTo(55);
     setSchedulable(false);
     send(MigrationRequest.HOLD);
-    env.engine().run(MigrationAgent.DEPARTURE_TIMEOUT.minus(REACTION).minusMillis(500));
+    cluster.advance(MigrationAgent.DEPARTURE_TIMEOUT.minus(REACTION).minusMillis(500));
 
     drain();
-    env.engine().run(DEADLINE);
+    cluster.advance(DEADLINE);
 
     assertThat(servers()).allMatch(Server::holdsMigrations);
   }
@@ -224,15 +217,16 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void neitherADelayedRequestNorAnEditOfTheSpeedEndsAHold() {
     spec.dynamicConfig(true);
-    start(55);
+    startFilledTo(55);
     setSchedulable(false);
     drain();
 
     send(MigrationRequest.FASTER);
-    spec.serviceParameter(MigrationRequest.THREADS, 2)
-        .serviceParameter(MigrationRequest.INCOMING, 6);
-    env.user().applySpec();
-    env.engine().run(DEADLINE);
+    cluster.edit(
+        it ->
+            it.serviceParameter(MigrationRequest.THREADS, 2)
+                .serviceParameter(MigrationRequest.INCOMING, 6));
+    cluster.advance(DEADLINE);
 
     assertThat(servers()).allMatch(Server::holdsMigrations);
     apply(() -> setSchedulable(true));
@@ -243,7 +237,7 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void changesWaitIfTheSpecForbidsHolds() {
     spec.maxMigrationHold(Duration.ZERO);
-    start(55);
+    startFilledTo(55);
 
     assertChangesWait();
   }
@@ -252,7 +246,7 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void changesWaitIfTheEndOfAHoldWouldEvict() {
     spec.expiration(true).storageEngine(JsonObject.build().put("evict-used-pct", 65).build());
-    start(55);
+    startFilledTo(55);
 
     assertChangesWait();
   }
@@ -261,7 +255,7 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void changesWaitIfThePodsHaveNoAgent() {
     createPodsWithoutAgent();
-    start(55);
+    startFilledTo(55);
 
     assertChangesWait();
   }
@@ -270,19 +264,18 @@ class MigrationHoldScenarioTest {
   @Test
   @Tag("full")
   void oracleFindsAHoldThatNothingEnds() {
+    cluster.expectViolations("TemporarySettingsOracle");
     createPodsWithoutAgent();
-    start(30);
+    startFilledTo(30);
 
     send(MigrationRequest.HOLD);
-    env.engine().run(DEADLINE);
-
-    assertThat(oracles.violations().all())
-        .extracting(OracleViolation::oracle)
-        .contains("TemporarySettingsOracle");
+    cluster.advance(DEADLINE);
   }
 
   private void createPodsWithoutAgent() {
-    env.kubernetes()
+    cluster
+        .env()
+        .kubernetes()
         .store()
         .mutate((key, object) -> key.kind().equals(Kinds.POD) ? withoutAgent(object) : object);
   }
@@ -307,13 +300,14 @@ class MigrationHoldScenarioTest {
                 .toList()));
   }
 
-  private void start(int percentFull) {
-    env.operator().setPollInterval(Duration.ofSeconds(8));
-    apply(env.operator()::start);
-    load.fill();
-    BulkFill.to(env, percentFull);
-    oracles.checkService(env);
-    env.aerospike()
+  private void startFilledTo(int percentFull) {
+    cluster.env().operator().setPollInterval(Duration.ofSeconds(8));
+    cluster.withTimeout(TIMEOUT).create().await(cluster.oracles().convergence()::isConverged);
+    cluster.writeRecords(40).fill(percentFull / 100.0);
+    cluster.oracles().checkService(cluster.env());
+    cluster
+        .env()
+        .aerospike()
         .mesh()
         .listen(
             new MeshListener() {
@@ -330,72 +324,63 @@ class MigrationHoldScenarioTest {
                 stoppedWrites = true;
               }
             });
-    env.engine().run(Duration.ofMinutes(3));
+    cluster.advance(Duration.ofMinutes(3));
   }
 
   private void apply(Runnable change) {
     change.run();
-    env.user().applySpec();
-    await(oracles.convergence()::isConverged);
+    cluster.edit(_ -> {});
+    cluster.await(cluster.oracles().convergence()::isConverged);
   }
 
   private boolean evict() {
-    return new NodeFaults(env).drain(env.user().pods().getLast());
+    return new NodeFaults(cluster.env()).drain(cluster.env().user().pods().getLast());
   }
 
   private void drain() {
     assertThat(evict()).isTrue();
-    await(() -> servers().getFirst().clusterView().size() == 2);
+    cluster.await(() -> servers().getFirst().clusterView().size() == 2);
     assertThat(servers()).filteredOn(Server::holdsMigrations).hasSize(2);
   }
 
   private void setSchedulable(boolean schedulable) {
-    env.kubernetes()
+    cluster
+        .env()
+        .kubernetes()
         .nodes()
         .forEach(
             node ->
-                env.kubernetes()
+                cluster
+                    .env()
+                    .kubernetes()
                     .setCapacity(node, schedulable ? NodeCapacity.DEFAULT : NodeCapacity.FULL));
   }
 
   private void send(MigrationRequest request) {
     String command =
         "set-config:context=service;" + MigrationRequest.INCOMING + "=" + request.value();
-    env.user().pods().forEach(pod -> env.aerospike().info(pod.key(), command));
-    env.engine().run(REACTION);
+    cluster.env().user().pods().forEach(pod -> cluster.env().aerospike().info(pod.key(), command));
+    cluster.advance(REACTION);
   }
 
   private void assertChangesWait() {
     List<Server> before = servers();
     assertThat(evict()).isFalse();
-    spec.image(IMAGE);
-    env.user().applySpec();
-    env.engine().run(DEADLINE);
-    assertThat(FittingChangeOracle.WAITS).anyMatch(reason -> status().problem(reason).isPresent());
+    cluster.edit(it -> it.image(IMAGE));
+    cluster.advance(DEADLINE);
+    assertThat(FittingChangeOracle.WAITS)
+        .anyMatch(reason -> cluster.status().problem(reason).isPresent());
     assertThat(servers()).isEqualTo(before);
     assertThat(holds).isZero();
   }
 
   private void assertUnharmed() {
     assertThat(stoppedWrites).isFalse();
-    assertThat(load.lost()).isEmpty();
-    assertRestored();
-  }
-
-  private void assertRestored() {
-    oracles.requireRuntimeConfig(env);
-    assertThat(oracles.violations().all()).isEmpty();
-  }
-
-  private void await(SimulationEngine.Condition condition) {
-    assertThat(env.engine().runUntil(condition, TIMEOUT)).as(() -> status().phaseReason()).isTrue();
+    assertThat(cluster.client().lost()).isEmpty();
+    cluster.oracles().requireRuntimeConfig(cluster.env());
   }
 
   private List<Server> servers() {
-    return env.aerospike().mesh().running();
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
+    return cluster.env().aerospike().mesh().running();
   }
 }

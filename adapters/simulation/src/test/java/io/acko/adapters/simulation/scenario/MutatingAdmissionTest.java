@@ -2,26 +2,23 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.MutatingAdmission;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PodRestart;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,15 +27,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mutating admission causes no restart loop, no write loop and no blocked change (ADR 0067). */
+@SimulationTest
 class MutatingAdmissionTest {
 
   private static final Duration SETTLE_TIME = Duration.ofMinutes(6);
   private static final String NEW_IMAGE = "aerospike:ce-8.1.2.0";
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 300);
-  private final OracleSet oracles = new OracleSet(env);
-  private final SimulatedUser user = env.user();
-  private final ObjectStore store = env.kubernetes().store();
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(5);
+  private final ObjectStore store = cluster.env().kubernetes().store();
   private int podsCreated;
   private int statefulSetWrites;
 
@@ -52,40 +48,39 @@ class MutatingAdmissionTest {
             statefulSetWrites++;
           }
         });
-    user.spec().size(2).pvcs(true).dynamicConfig(true);
-    env.operator().start();
+    cluster.spec().size(2).pvcs(true).dynamicConfig(true);
+    cluster.startOperator();
   }
 
   @ParameterizedTest
   @CsvSource({"true,false", "false,true", "true,true"})
   @Tag("full")
   void everyChangeCompletesWithOnlyTheRestartsThatItNeeds(boolean pods, boolean statefulSets) {
-    user.spec().cpuRequest("500m");
+    cluster.spec().cpuRequest("500m");
     install(pods, statefulSets);
     assertCompletesWithNewPods(2);
 
-    user.spec().protoFdMax(20_000);
+    cluster.spec().protoFdMax(20_000);
     assertCompletesWithNewPods(0);
-    user.spec().image(NEW_IMAGE);
+    cluster.spec().image(NEW_IMAGE);
     assertCompletesWithNewPods(2);
-    assertThat(status().restarts()).extracting(PodRestart::cause).containsOnly("image");
-    user.spec().pullSecret("a");
+    assertThat(cluster.status().restarts()).extracting(PodRestart::cause).containsOnly("image");
+    cluster.spec().pullSecret("a");
     assertCompletesWithNewPods(2);
-    assertThat(status().restarts().getFirst().cause()).contains("podSpec");
-    user.spec().size(3);
+    assertThat(cluster.status().restarts().getFirst().cause()).contains("podSpec");
+    cluster.spec().size(3);
     assertCompletesWithNewPods(1);
-    user.spec().size(2).hibernated(true);
+    cluster.spec().size(2).hibernated(true);
     apply();
-    assertThat(status().phase()).contains(ClusterPhase.HIBERNATED);
-    user.spec().hibernated(false);
+    assertThat(cluster.status().phase()).contains(ClusterPhase.HIBERNATED);
+    cluster.spec().hibernated(false);
     apply();
     assertCompletesWithNewPods(0);
 
-    oracles.idempotence().setIdle(true);
-    env.operator().crash();
-    env.operator().start();
-    env.engine().run(SETTLE_TIME);
-    assertThat(oracles.violations().all()).isEmpty();
+    cluster.oracles().idempotence().setIdle(true);
+    cluster.crashOperator();
+    cluster.startOperator();
+    cluster.advance(SETTLE_TIME);
   }
 
   @Test
@@ -93,10 +88,11 @@ class MutatingAdmissionTest {
     assertCompletesWithNewPods(2);
     install(true, true);
 
-    user.spec().size(3);
+    cluster.spec().size(3);
 
     assertCompletesWithNewPods(1);
-    assertThat(events("StatefulSetModified"))
+    assertThat(cluster.events("StatefulSetModified"))
+        .map(event -> event.message())
         .singleElement()
         .asString()
         .contains("spec.template.spec.containers[0].image");
@@ -107,7 +103,7 @@ class MutatingAdmissionTest {
   void revertsAManualImageChangeAndReplacesThePodThatGotIt() {
     MutatingAdmission.MIRROR.installForStatefulSets(store);
     assertCompletesWithNewPods(2);
-    user.spec().paused(true);
+    cluster.spec().paused(true);
     apply();
     var _ =
         store.edit(
@@ -115,14 +111,14 @@ class MutatingAdmissionTest {
             store.list(Kinds.STATEFUL_SET).iterator().next().key(),
             WriteCondition.ANY,
             set -> withImage(set, NEW_IMAGE));
-    user.delete(Kinds.POD, "demo-0-1");
+    cluster.deletePod("demo-0-1");
     apply();
-    assertThat(status().pods().get("demo-0-1").image()).endsWith(NEW_IMAGE);
+    assertThat(cluster.status().pods().get("demo-0-1").image()).endsWith(NEW_IMAGE);
 
-    user.spec().paused(false);
+    cluster.spec().paused(false);
 
     assertCompletesWithNewPods(1);
-    assertThat(status().pods().values()).noneMatch(pod -> pod.image().endsWith(NEW_IMAGE));
+    assertThat(cluster.status().pods().values()).noneMatch(pod -> pod.image().endsWith(NEW_IMAGE));
   }
 
   @Test
@@ -138,7 +134,7 @@ class MutatingAdmissionTest {
 
     assertThat(statefulSetWrites).isLessThan(25);
     assertThat(podsCreated).isEqualTo(2);
-    assertThat(status().toString()).contains("mutating webhook");
+    assertThat(cluster.status().toString()).contains("mutating webhook");
   }
 
   @Test
@@ -147,20 +143,21 @@ class MutatingAdmissionTest {
     assertCompletesWithNewPods(2);
     AtomicBoolean installed = removeHashFromNewPods();
 
-    user.spec().image(NEW_IMAGE);
+    cluster.spec().image(NEW_IMAGE);
     apply();
-    env.operator().crash();
-    env.operator().start();
-    env.engine().run(SETTLE_TIME);
+    cluster.crashOperator();
+    cluster.startOperator();
+    cluster.advance(SETTLE_TIME);
 
     assertThat(podsCreated).isEqualTo(3);
-    assertThat(status().trueCondition(ConditionType.DISRUPTION_BLOCKED).map(Condition::reason))
+    assertThat(
+            cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).map(Condition::reason))
         .contains("RestartIneffective");
 
     installed.set(false);
-    user.delete(Kinds.POD, "demo-0-1");
+    cluster.deletePod("demo-0-1");
     assertCompletesWithNewPods(2);
-    assertThat(status().operatorState().disruption().ineffectiveRestarts()).isEmpty();
+    assertThat(cluster.status().operatorState().disruption().ineffectiveRestarts()).isEmpty();
   }
 
   @Test
@@ -171,8 +168,9 @@ class MutatingAdmissionTest {
     apply();
 
     assertThat(podsCreated).isLessThanOrEqualTo(4);
-    assertThat(status().health()).isEqualTo("2/2");
-    assertThat(status().trueCondition(ConditionType.DISRUPTION_BLOCKED).map(Condition::reason))
+    assertThat(cluster.status().health()).isEqualTo("2/2");
+    assertThat(
+            cluster.status().trueCondition(ConditionType.DISRUPTION_BLOCKED).map(Condition::reason))
         .contains("RestartIneffective");
   }
 
@@ -212,25 +210,14 @@ class MutatingAdmissionTest {
   private void assertCompletesWithNewPods(int count) {
     int before = podsCreated;
     apply();
-    assertThat(status().phase()).as(status().phaseReason()).contains(ClusterPhase.COMPLETED);
+    assertThat(cluster.status().phase())
+        .as(cluster.status().phaseReason())
+        .contains(ClusterPhase.COMPLETED);
     assertThat(podsCreated - before).isEqualTo(count);
-    assertThat(oracles.violations().all()).isEmpty();
   }
 
   private void apply() {
-    user.applySpec();
-    env.engine().run(SETTLE_TIME);
-  }
-
-  private ClusterStatus status() {
-    return user.cluster().orElseThrow().clusterStatus();
-  }
-
-  private List<String> events(String reason) {
-    return store.list(Kinds.EVENT).stream()
-        .map(StoredObject::body)
-        .filter(event -> event.text("reason").equals(Optional.of(reason)))
-        .flatMap(event -> event.text("message").stream())
-        .toList();
+    cluster.edit(_ -> {});
+    cluster.advance(SETTLE_TIME);
   }
 }

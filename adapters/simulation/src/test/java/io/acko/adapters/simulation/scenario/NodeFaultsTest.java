@@ -3,7 +3,8 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -13,18 +14,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that injected faults affect the servers and show in the status. */
+@SimulationTest
 class NodeFaultsTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(10);
 
-  private final SimulationEnvironment env =
-      new SimulationEnvironment(new Seed(5), 300, MeshSettings.loaded());
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(5, MeshSettings.loaded());
+  private final SimulationEnvironment env = cluster.env();
   private final NodeFaults hosts = new NodeFaults(env);
 
   @BeforeEach
   void aClusterRuns() {
-    env.operator().start();
-    env.user().applySpec();
-    env.engine().run(SETTLE_TIME);
+    cluster.create().advance(SETTLE_TIME);
   }
 
   @Test
@@ -66,11 +66,11 @@ class NodeFaultsTest {
   }
 
   private void meanwhile(Runnable check) {
-    env.engine().run(SETTLE_TIME.dividedBy(2));
+    cluster.advance(SETTLE_TIME.dividedBy(2));
     check.run();
-    assertThat(phase()).isNotEqualTo(ClusterPhase.COMPLETED);
-    env.engine().run(SETTLE_TIME);
-    assertThat(phase()).isEqualTo(ClusterPhase.COMPLETED);
+    assertThat(cluster.phase()).isNotEqualTo(ClusterPhase.COMPLETED);
+    cluster.advance(SETTLE_TIME);
+    assertThat(cluster.phase()).isEqualTo(ClusterPhase.COMPLETED);
   }
 
   private StoredObject first() {
@@ -79,9 +79,5 @@ class NodeFaultsTest {
 
   private String statistics() {
     return env.aerospike().info(first().key(), "statistics").orElseThrow();
-  }
-
-  private ClusterPhase phase() {
-    return env.user().cluster().orElseThrow().clusterStatus().phase().orElseThrow();
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -51,8 +51,8 @@ class OperatorLatencyTest {
     List<Duration> delays =
         LongStream.rangeClosed(1, SEEDS)
             .parallel()
-            .mapToObj(seed -> new SimulationEnvironment(new Seed(seed), 100, servers))
-            .flatMap(env -> new Roll(env).delays(_ -> {}).stream())
+            .mapToObj(seed -> new Roll(new WhiteBoxCluster(seed, servers)))
+            .flatMap(roll -> roll.delays(_ -> {}).stream())
             .toList();
 
     System.out.println(
@@ -67,48 +67,49 @@ class OperatorLatencyTest {
   /** Control for the test above. */
   @Test
   void detectsLatencyFromDelayedWatches() {
-    SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100);
+    Roll roll = new Roll(new WhiteBoxCluster(1));
 
-    assertThat(
-            new Roll(env).delays(it -> it.kubernetes().watches().delayUpTo(Duration.ofSeconds(20))))
+    assertThat(roll.delays(it -> it.kubernetes().watches().delayUpTo(Duration.ofSeconds(20))))
         .anyMatch(one -> one.compareTo(MOST) >= 0);
   }
 
   /** A rolling restart of three pods under load. */
   private static final class Roll {
-    private final SimulationEnvironment env;
+    private final WhiteBoxCluster cluster;
     private final TrueClusterHealth health;
     private final List<Duration> delays = new ArrayList<>();
     private Optional<Instant> stableSince = Optional.empty();
     private boolean rolling;
 
-    Roll(SimulationEnvironment env) {
-      this.env = env;
-      this.health = new TrueClusterHealth(env);
-      env.kubernetes().store().listen(this::changed);
+    Roll(WhiteBoxCluster cluster) {
+      this.cluster = cluster;
+      this.health = new TrueClusterHealth(cluster.env());
+      cluster.env().kubernetes().store().listen(this::changed);
     }
 
     /** Returns the latency before each restart and before the Completed phase. */
     List<Duration> delays(Consumer<SimulationEnvironment> setup) {
-      env.user().spec().preflight(false);
-      env.operator().start();
-      env.user().applySpec();
-      env.engine().runUntil(() -> isCompleted(), TIMEOUT);
-      new ClientLoad(env).begin();
-      env.engine().run(Duration.ofMinutes(2));
-      setup.accept(env);
-      env.user().spec().image("aerospike:ce-8.1.2.0");
-      env.user().applySpec();
+      cluster.run(_ -> roll(setup));
+      return delays;
+    }
+
+    private void roll(Consumer<SimulationEnvironment> setup) {
+      cluster.spec().preflight(false);
+      cluster.create();
+      cluster.withTimeout(TIMEOUT).await(this::isCompleted);
+      cluster.startTraffic();
+      cluster.advance(Duration.ofMinutes(2));
+      setup.accept(cluster.env());
+      cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.0"));
       rolling = true;
       sample();
-      env.engine().runUntil(() -> !rolling, TIMEOUT);
-      return delays;
+      cluster.withTimeout(TIMEOUT).await(() -> !rolling);
     }
 
     private void sample() {
       stableSince =
           health.isHealthy() ? stableSince.or(() -> Optional.of(now())) : Optional.empty();
-      env.engine().after(SAMPLE, this::sample);
+      cluster.env().engine().after(SAMPLE, this::sample);
     }
 
     private void changed(StoreChange change) {
@@ -131,14 +132,11 @@ class OperatorLatencyTest {
     }
 
     private boolean isCompleted() {
-      return env.user()
-          .cluster()
-          .flatMap(cluster -> cluster.clusterStatus().phase())
-          .equals(Optional.of(ClusterPhase.COMPLETED));
+      return cluster.phase() == ClusterPhase.COMPLETED;
     }
 
     private Instant now() {
-      return env.engine().now();
+      return cluster.env().engine().now();
     }
   }
 }

@@ -6,12 +6,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.ClusteringTimings;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,8 +25,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares {@code status.progress} with what happens afterwards. */
+@SimulationTest
 class ProgressTest {
-  private static final Duration TIMEOUT = Duration.ofHours(1);
+
   private static final String IMAGE = "aerospike:ce-8.1.2.0";
 
   /** Migrations take about a minute for each pod. */
@@ -42,7 +42,7 @@ class ProgressTest {
 
   private record Written(Instant time, ChangeProgress progress) {}
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100, SERVERS);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(1, SERVERS);
   private final List<Written> written = new ArrayList<>();
 
   private static Stream<Arguments> changes() {
@@ -72,10 +72,10 @@ class ProgressTest {
   @Tag("full")
   void countsThePodsAndEstimatesTheEnd(
       String name, Consumer<SpecBuilder> edit, double medianError, List<String> pods) {
-    start(edit);
-    Instant begin = env.engine().now();
-    awaitCompleted();
-    Duration total = Duration.between(begin, env.engine().now());
+    beginChange(edit);
+    Instant begin = cluster.env().engine().now();
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
+    Duration total = Duration.between(begin, cluster.env().engine().now());
     List<Double> errors = errors(total);
 
     System.out.println(
@@ -93,19 +93,19 @@ class ProgressTest {
     assertThat(errors.get(errors.size() / 2)).as("median error").isLessThan(medianError);
     assertThat(errors.getLast()).as("largest error").isLessThan(0.5);
     assertThat(written).hasSizeLessThan((int) total.toSeconds() / 15 + 15 * pods.size());
-    assertThat(status().progress()).isEmpty();
+    assertThat(cluster.status().progress()).isEmpty();
     assertNoWrites();
   }
 
   @Test
   @Tag("full")
   void newOperatorProcessContinuesTheCountAndTheEstimate() {
-    start(spec -> spec.image(IMAGE));
-    await(() -> progress().filter(one -> one.currentPod() == 3).isPresent());
-    env.operator().stop();
+    beginChange(spec -> spec.image(IMAGE));
+    cluster.await(() -> progress().filter(one -> one.currentPod() == 3).isPresent());
+    cluster.stopOperator();
     written.clear();
-    env.operator().start();
-    awaitCompleted();
+    cluster.startOperator();
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
 
     assertThat(counts()).containsExactly("3/4", "4/4");
     assertThat(written.getFirst().progress().timeLeft()).isPresent();
@@ -113,8 +113,8 @@ class ProgressTest {
 
   @Test
   void firstPodHasNoEstimateBeforeItsMigration() {
-    start(spec -> spec.image(IMAGE));
-    await(() -> progress().flatMap(ChangeProgress::migrationStart).isPresent());
+    beginChange(spec -> spec.image(IMAGE));
+    cluster.await(() -> progress().flatMap(ChangeProgress::migrationStart).isPresent());
 
     assertThat(written).isNotEmpty().allMatch(one -> one.progress().timeLeft().isEmpty());
   }
@@ -122,17 +122,15 @@ class ProgressTest {
   @Test
   @Tag("full")
   void pausedChangeHasNoEstimateAndItsPauseIsNotMeasured() {
-    start(spec -> spec.image(IMAGE));
-    await(() -> progress().filter(one -> one.currentPod() == 2).isPresent());
+    beginChange(spec -> spec.image(IMAGE));
+    cluster.await(() -> progress().filter(one -> one.currentPod() == 2).isPresent());
     Duration perPod = progress().flatMap(ChangeProgress::podDuration).orElseThrow();
-    env.user().spec().paused(true);
-    env.user().applySpec();
+    cluster.edit(spec -> spec.paused(true));
     assertNoWrites();
     assertThat(progress().orElseThrow().timeLeft()).isEmpty();
 
-    env.user().spec().paused(false);
-    env.user().applySpec();
-    awaitCompleted();
+    cluster.edit(spec -> spec.paused(false));
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
 
     assertThat(counts()).containsExactly("1/4", "2/4", "3/4", "4/4");
     assertThat(written.stream().flatMap(one -> one.progress().podDuration().stream()))
@@ -142,16 +140,22 @@ class ProgressTest {
   @Test
   @Tag("full")
   void stalledMigrationLosesItsEstimateAndCostsNoWrites() {
-    start(spec -> spec.image(IMAGE));
-    await(
+    beginChange(spec -> spec.image(IMAGE));
+    cluster.await(
         () ->
             progress()
                 .filter(one -> one.currentPod() == 2 && one.migrationStart().isPresent())
                 .isPresent());
-    env.user()
+    cluster
+        .env()
+        .user()
         .pods()
         .forEach(
-            pod -> env.aerospike().info(pod.key(), "set-config:context=service;migrate-threads=0"));
+            pod ->
+                cluster
+                    .env()
+                    .aerospike()
+                    .info(pod.key(), "set-config:context=service;migrate-threads=0"));
 
     assertNoWrites();
     assertThat(progress().orElseThrow().summary()).matches("pod 2 of 4, \\d+ partitions");
@@ -159,7 +163,7 @@ class ProgressTest {
 
   /** Returns the errors of all estimates as shares of the whole change, in ascending order. */
   private List<Double> errors(Duration total) {
-    Instant end = env.engine().now();
+    Instant end = cluster.env().engine().now();
     return written.stream()
         .flatMap(one -> one.progress().timeLeft().map(one.time()::plus).stream())
         .map(expected -> Duration.between(expected, end).abs())
@@ -180,48 +184,33 @@ class ProgressTest {
     return counts;
   }
 
-  private void start(Consumer<SpecBuilder> edit) {
+  private void beginChange(Consumer<SpecBuilder> edit) {
     // By default a simulated pod terminates in a random time of up to 60 s, which is unpredictable.
-    env.user().spec().size(4).pvcs(true).gracePeriodSeconds(2);
-    env.operator().start();
-    env.user().applySpec();
-    awaitCompleted();
-    env.kubernetes()
+    cluster.spec().size(4).pvcs(true).gracePeriodSeconds(2);
+    cluster.create();
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
+    cluster
+        .env()
+        .kubernetes()
         .store()
         .listen(
             change -> {
               if (change.isOf(Kinds.CLUSTER)) {
-                progress().ifPresent(one -> written.add(new Written(env.engine().now(), one)));
+                progress()
+                    .ifPresent(one -> written.add(new Written(cluster.env().engine().now(), one)));
               }
             });
-    edit.accept(env.user().spec());
-    env.user().applySpec();
+    cluster.edit(edit);
   }
 
   private void assertNoWrites() {
-    env.engine().run(Duration.ofMinutes(5));
-    long writes = env.kubernetes().api().calls();
-    env.engine().run(Duration.ofMinutes(5));
-    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
-  }
-
-  private void awaitCompleted() {
-    await(
-        () ->
-            status().phase().equals(Optional.of(ClusterPhase.COMPLETED))
-                && status().observedGeneration()
-                    == env.user().cluster().orElseThrow().generation());
-  }
-
-  private void await(SimulationEngine.Condition condition) {
-    assertThat(env.engine().runUntil(condition, TIMEOUT)).as(status().phaseReason()).isTrue();
+    cluster.advance(Duration.ofMinutes(5));
+    long writes = cluster.apiWrites();
+    cluster.advance(Duration.ofMinutes(5));
+    assertThat(cluster.apiWrites()).isEqualTo(writes);
   }
 
   private Optional<ChangeProgress> progress() {
-    return status().progress();
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
+    return cluster.status().progress();
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -46,14 +46,17 @@ class ReadinessDelayTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 300, 600, 900, 1_200, 1_500, 1_800})
   void readyWithinTwoSecondsAfterFirstWrite(int firstProbe) {
-    SimulationEnvironment env =
-        new SimulationEnvironment(new Seed(firstProbe + 1), 100, MeshSettings.measured());
-    env.user().spec().size(3);
-    env.operator().start();
-    env.user().applySpec();
+    WhiteBoxCluster cluster = new WhiteBoxCluster(firstProbe + 1, MeshSettings.measured());
+    cluster.run(_ -> assertReadyInTime(cluster, firstProbe));
+  }
+
+  private void assertReadyInTime(WhiteBoxCluster cluster, int firstProbe) {
+    SimulationEnvironment env = cluster.env();
+    cluster.spec().size(3);
+    cluster.create();
 
     for (int i = 0; i < 12_000 && !isOver(); i++) {
-      env.engine().run(STEP);
+      cluster.advance(STEP);
       env.user().pods().forEach(pod -> look(env, pod, Duration.ofMillis(firstProbe)));
     }
 

@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Deletes pods that have an external address, an init method and the readiness gate. */
+@SimulationTest
 class RestartWithoutOperatorTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final String POD = "demo-0-1";
@@ -41,31 +42,30 @@ class RestartWithoutOperatorTest {
               storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 2147483648}
       """;
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(3), 200);
-  private final ClientLoad records = new ClientLoad(env);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(3);
+  private final ClientLoad records = cluster.client();
 
   RestartWithoutOperatorTest() throws InvalidYamlException {
-    new ResourceFixtures(env).put(YamlCodec.read("demo", CLUSTER).getFirst().object());
-    env.operator().start();
-    await(this::isReady);
-    env.engine().run(Duration.ofMinutes(2));
-    records.fill();
-    env.engine().run(Duration.ofMinutes(1));
-    env.operator().stop();
+    new ResourceFixtures(cluster.env()).put(YamlCodec.read("demo", CLUSTER).getFirst().object());
+    cluster.withTimeout(TIMEOUT).startOperator();
+    cluster.await(this::isReady);
+    cluster.advance(Duration.ofMinutes(2));
+    cluster.writeRecords(40);
+    cluster.advance(Duration.ofMinutes(1));
+    cluster.stopOperator();
   }
 
   @Test
   void allPodsReturnWithTheirRecords() {
-    List<StoredObject> old = env.user().pods();
-    old.forEach(pod -> env.user().delete(Kinds.POD, pod.key().name()));
+    List<String> old = cluster.podUids();
+    cluster.pods().forEach(pod -> cluster.deletePod(pod.name()));
 
-    await(this::isReady);
+    cluster.await(this::isReady);
 
-    assertThat(env.user().pods())
-        .noneMatch(pod -> old.stream().anyMatch(one -> one.uid().equals(pod.uid())));
+    assertThat(cluster.podUids()).doesNotContainAnyElementsOf(old);
     assertThat(records.lost()).isEmpty();
-    env.operator().start();
-    env.engine().run(Duration.ofMinutes(5));
+    cluster.startOperator();
+    cluster.advance(Duration.ofMinutes(5));
     assertThat(isReady()).isTrue();
     assertThat(records.lost()).isEmpty();
   }
@@ -73,65 +73,59 @@ class RestartWithoutOperatorTest {
   @Test
   void movedPodAdvertisesItsNewKubernetesNode() {
     String before = pod().pod().node();
-    env.kubernetes().cordon(before, true);
-    env.user().delete(Kinds.POD, POD);
+    cluster.env().kubernetes().cordon(before, true);
+    cluster.deletePod(POD);
 
-    await(this::isReady);
+    cluster.await(this::isReady);
 
     assertThat(pod().pod().node()).isNotEqualTo(before);
-    assertThat(env.aerospike().info(pod().key(), "service-clear-alt").orElseThrow())
+    assertThat(cluster.env().aerospike().info(pod().key(), "service-clear-alt").orElseThrow())
         .startsWith(pod().pod().node() + ".example:3");
   }
 
   @Test
   void podOnUnknownKubernetesNodeWaitsForTheOperator() {
-    env.kubernetes().setNodes(List.of("added"));
-    env.user().delete(Kinds.POD, POD);
+    cluster.env().kubernetes().setNodes(List.of("added"));
+    cluster.deletePod(POD);
 
     assertWaitsForOperator();
   }
 
   @Test
   void podWithReplacedPvcWaitsForTheOperator() {
-    env.user().delete(Kinds.PVC, "data-" + POD);
-    env.user().delete(Kinds.POD, POD);
+    cluster.env().user().delete(Kinds.PVC, "data-" + POD);
+    cluster.deletePod(POD);
 
     assertWaitsForOperator();
   }
 
   @Test
   void runningOperatorMakesIsolatedPodUnreadyUntilItRejoins() {
-    env.operator().start();
-    long until = env.engine().now().plus(Duration.ofMinutes(5)).toEpochMilli();
-    env.aerospike().mesh().cutOff(env.aerospike().server(pod().key()).orElseThrow(), until);
+    cluster.startOperator();
+    cluster.isolatePod(POD, Duration.ofMinutes(5));
 
-    await(() -> !pod().pod().ready());
+    cluster.await(() -> !pod().pod().ready());
 
-    assertThat(env.user().pods()).filteredOn(pod -> pod.pod().ready()).hasSize(2);
-    await(this::isReady);
+    assertThat(cluster.env().user().pods()).filteredOn(pod -> pod.pod().ready()).hasSize(2);
+    cluster.await(this::isReady);
   }
 
   private void assertWaitsForOperator() {
-    assertThat(env.engine().runUntil(this::isReady, TIMEOUT)).isFalse();
+    assertThat(cluster.env().engine().runUntil(this::isReady, TIMEOUT)).isFalse();
     assertThat(pod().pod().running()).isFalse();
 
-    env.operator().start();
+    cluster.startOperator();
 
-    await(this::isReady);
+    cluster.await(this::isReady);
     assertThat(records.lost()).isEmpty();
   }
 
   private StoredObject pod() {
     ObjectKey key = ObjectKey.of(SimulationEnvironment.CLUSTER).sibling(Kinds.POD, POD);
-    return env.kubernetes().store().get(key).orElseThrow();
+    return cluster.env().kubernetes().store().get(key).orElseThrow();
   }
 
   private boolean isReady() {
-    return env.user().pods().stream().filter(pod -> pod.pod().ready() && !pod.terminating()).count()
-        == 3;
-  }
-
-  private void await(BooleanSupplier done) {
-    assertThat(env.engine().runUntil(done::getAsBoolean, TIMEOUT)).isTrue();
+    return cluster.pods().stream().filter(pod -> pod.ready()).count() == 3;
   }
 }

@@ -2,8 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -11,13 +11,11 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
-import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
-import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.OperationState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,18 +27,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters that lose their status, or whose resource is recreated beside its objects. */
+@SimulationTest
 class RestoreTest {
   private static final String UNIQUE = "demo.default";
 
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(5), 300);
-  private final ObjectStore store = env.kubernetes().store();
-  private final SimulatedUser user = env.user();
-  private final OracleViolations violations = new OracleSet(env).violations();
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(5);
+  private final ObjectStore store = cluster.env().kubernetes().store();
+
   private final List<String> createdPods = new ArrayList<>();
 
-  private void start() {
-    user.spec().size(3).pvcs(true);
-    env.operator().start();
+  private void startAndRecordNewPods() {
+    cluster.spec().size(3).pvcs(true);
+    cluster.withTimeout(Duration.ofMinutes(10)).startOperator();
     apply(ClusterPhase.COMPLETED);
     store.listen(
         change -> {
@@ -51,31 +49,23 @@ class RestoreTest {
   }
 
   private void apply(ClusterPhase expected) {
-    user.applySpec();
+    cluster.edit(_ -> {});
     settle(expected);
   }
 
   private void settle(ClusterPhase expected) {
-    env.engine().run(Duration.ofMinutes(10));
-    assertThat(status().phase()).as(status().phaseReason()).contains(expected);
-  }
-
-  private ClusterStatus status() {
-    return user.cluster().orElseThrow().clusterStatus();
-  }
-
-  private void await(SimulationEngine.Condition condition) {
-    assertThat(env.engine().runUntil(condition, Duration.ofMinutes(10))).isTrue();
+    cluster.advance(Duration.ofMinutes(10));
+    assertThat(cluster.status().phase()).as(cluster.status().phaseReason()).contains(expected);
   }
 
   private void orphan() {
-    user.deleteClusterOrphaningObjects();
-    await(user::isGone);
-    env.engine().run(Duration.ofMinutes(1));
+    cluster.env().user().deleteClusterOrphaningObjects();
+    cluster.await(cluster.env().user()::isGone);
+    cluster.advance(Duration.ofMinutes(1));
   }
 
   private void assertClusterName(String name) {
-    assertThat(status().pods().values())
+    assertThat(cluster.status().pods().values())
         .hasSize(3)
         .allSatisfy(pod -> assertThat(pod.clusterName()).contains(name));
   }
@@ -85,9 +75,9 @@ class RestoreTest {
   @Tag("B198")
   @Tag("full")
   void adoptsOrphanedObjectsAndKeepsTheirPvcs(boolean hibernated) {
-    start();
+    startAndRecordNewPods();
     ClusterPhase phase = hibernated ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED;
-    user.spec().hibernated(hibernated);
+    cluster.spec().hibernated(hibernated);
     apply(phase);
     List<ObjectKey> owned = ownedObjects();
 
@@ -97,14 +87,13 @@ class RestoreTest {
     assertThat(ownedObjects()).isNotEmpty().containsExactlyInAnyOrderElementsOf(owned);
     assertThat(store.list(Kinds.PVC)).hasSize(3).noneMatch(StoredObject::terminating);
     assertThat(createdPods).isEmpty();
-    user.spec().hibernated(false).protoFdMax(20_000);
+    cluster.spec().hibernated(false).protoFdMax(20_000);
     apply(ClusterPhase.COMPLETED);
     assertThat(createdPods).contains("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(violations.all()).isEmpty();
   }
 
   private List<ObjectKey> ownedObjects() {
-    Optional<Uid> uid = user.cluster().map(StoredObject::uid);
+    Optional<Uid> uid = cluster.env().user().cluster().map(StoredObject::uid);
     return store.everything().stream()
         .filter(object -> object.owner().equals(uid))
         .map(StoredObject::key)
@@ -114,35 +103,34 @@ class RestoreTest {
   @Test
   @Tag("B198")
   void deletedClusterInStaleCacheAdoptsNothing() {
-    start();
-    env.kubernetes().watches().drop(Kinds.CLUSTER, Duration.ofSeconds(30));
+    startAndRecordNewPods();
+    cluster.env().kubernetes().watches().drop(Kinds.CLUSTER, Duration.ofSeconds(30));
 
     orphan();
 
     assertThat(store.list(Kinds.STATEFUL_SET))
         .singleElement()
         .matches(set -> set.owner().isEmpty());
-    assertThat(user.pods()).hasSize(3);
+    assertThat(cluster.env().user().pods()).hasSize(3);
   }
 
   @ParameterizedTest(name = "after {0} restarts")
   @ValueSource(ints = {1, 2, 3})
   @Tag("full")
   void statusLossRestartsEachPodOfAnOperationOnce(int restarts) {
-    start();
-    user.spec().operation("PodRestart", "one");
-    user.applySpec();
-    await(() -> createdPods.size() == restarts);
+    startAndRecordNewPods();
+    cluster.edit(spec -> spec.operation("PodRestart", "one"));
+    cluster.await(() -> createdPods.size() == restarts);
 
-    user.wipeStatus();
+    cluster.env().user().wipeStatus();
     settle(ClusterPhase.COMPLETED);
-    user.wipeStatus();
+    cluster.env().user().wipeStatus();
     settle(ClusterPhase.COMPLETED);
     orphan();
     apply(ClusterPhase.COMPLETED);
 
     assertThat(createdPods).containsExactlyInAnyOrder("demo-0-0", "demo-0-1", "demo-0-2");
-    assertThat(status().operatorState().operation().map(OperationState::stage))
+    assertThat(cluster.status().operatorState().operation().map(OperationState::stage))
         .contains(OperationState.Stage.COMPLETED);
   }
 
@@ -152,39 +140,39 @@ class RestoreTest {
   @Tag("full")
   void keepsItsDefaultClusterName(String name) {
     if (name.equals(UNIQUE)) {
-      user.spec().withoutClusterName();
+      cluster.spec().withoutClusterName();
     }
-    start();
-    user.spec().withoutClusterName();
+    startAndRecordNewPods();
+    cluster.spec().withoutClusterName();
     apply(ClusterPhase.COMPLETED);
     assertClusterName(name);
 
-    user.spec().hibernated(true);
+    cluster.spec().hibernated(true);
     apply(ClusterPhase.HIBERNATED);
-    user.wipeStatus();
-    user.delete("ConfigMap", "demo-0-config");
-    user.spec().hibernated(false);
+    cluster.env().user().wipeStatus();
+    cluster.env().user().delete("ConfigMap", "demo-0-config");
+    cluster.spec().hibernated(false);
     apply(ClusterPhase.COMPLETED);
     assertClusterName(name);
 
     orphan();
-    user.delete("ConfigMap", "demo-0-config");
-    user.delete(Kinds.STATEFUL_SET, "demo-0");
-    await(() -> user.pods().isEmpty());
+    cluster.env().user().delete("ConfigMap", "demo-0-config");
+    cluster.env().user().delete(Kinds.STATEFUL_SET, "demo-0");
+    cluster.await(() -> cluster.env().user().pods().isEmpty());
     apply(ClusterPhase.COMPLETED);
     assertClusterName(name);
   }
 
   @Test
   void rejectsTheFormerDefaultOnANewCluster() {
-    user.spec().withoutClusterName();
-    start();
+    cluster.spec().withoutClusterName();
+    startAndRecordNewPods();
 
     JsonObject renamed = Doc.of("{aerospikeConfig: {service: {cluster-name: demo}}}");
-    user.spec().override(user.spec().build().overlaidBy(renamed));
+    cluster.spec().override(cluster.spec().build().overlaidBy(renamed));
     apply(ClusterPhase.BACKOFF_ACTIVE);
 
-    assertThat(status().lastReconcileError()).contains("cluster-name", UNIQUE);
+    assertThat(cluster.status().lastReconcileError()).contains("cluster-name", UNIQUE);
     assertThat(createdPods).isEmpty();
   }
 
@@ -192,9 +180,9 @@ class RestoreTest {
   @ValueSource(booleans = {false, true})
   @Tag("B199")
   void protectsExistingPvcsFromArgoCd(boolean hibernated) {
-    start();
+    startAndRecordNewPods();
     ClusterPhase phase = hibernated ? ClusterPhase.HIBERNATED : ClusterPhase.COMPLETED;
-    user.spec().hibernated(hibernated);
+    cluster.spec().hibernated(hibernated);
     apply(phase);
 
     for (StoredObject pvc : List.copyOf(store.list(Kinds.PVC))) {

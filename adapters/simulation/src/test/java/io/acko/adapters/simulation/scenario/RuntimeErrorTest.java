@@ -3,114 +3,111 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
-import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Errors that pass validation and reach a database pod, because no preflight runs. */
+@SimulationTest
 class RuntimeErrorTest {
-  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 100);
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(1);
+  private final SimulationEnvironment env = cluster.env();
+
+  @BeforeEach
+  void limitWaits() {
+    cluster.withTimeout(Duration.ofMinutes(10));
+  }
 
   @Test
   void newClusterThatTheServerRejectsOpensBreakerUntilCorrected() {
     env.aerospike().setHosts(_ -> HostEnvironment.without("10.255.255.1"));
-    env.user().applySpec();
+    cluster.edit(_ -> {});
     edit(address("10.255.255.1"));
-    env.operator().start();
-    env.engine().run(Duration.ofMinutes(2));
+    cluster.startOperator();
+    cluster.advance(Duration.ofMinutes(2));
 
-    assertThat(status().trueCondition(ConditionType.STALLED).orElseThrow().message())
+    assertThat(cluster.status().trueCondition(ConditionType.STALLED).orElseThrow().message())
         .contains("Error while binding to 10.255.255.1", "CRITICAL (service)");
-    ClusterStatus open = status();
-    env.engine().run(Duration.ofMinutes(20));
-    assertThat(status()).as("further crashes change nothing").isEqualTo(open);
+    ClusterStatus open = cluster.status();
+    cluster.advance(Duration.ofMinutes(20));
+    assertThat(cluster.status()).as("further crashes change nothing").isEqualTo(open);
 
     edit(address("any"));
-    awaitCompleted();
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
   }
 
   @Test
   void sidecarThatCannotBePulledStopsAtFirstPodUntilRemoved() {
-    env.operator().start();
-    env.user().applySpec();
-    awaitCompleted();
-    List<Uid> before = pods();
+    cluster.create().awaitPhase(ClusterPhase.COMPLETED);
+    List<String> before = cluster.podUids();
 
     JsonObject sidecar =
         JsonObject.build().put("name", "x").put("image", "absent.example/x:1").build();
     edit(
         JsonObject.of("lifecycle", JsonObject.build().put("preflight", false).build())
             .with("podSpec", JsonObject.of("sidecars", JsonArray.of(sidecar))));
-    env.engine().run(Duration.ofMinutes(20));
+    cluster.advance(Duration.ofMinutes(20));
 
-    assertThat(pods()).filteredOn(before::contains).hasSize(2);
-    assertThat(status().trueCondition(ConditionType.DEGRADED).orElseThrow().message())
+    assertThat(cluster.podUids()).filteredOn(before::contains).hasSize(2);
+    assertThat(cluster.status().trueCondition(ConditionType.DEGRADED).orElseThrow().message())
         .contains("absent.example/x:1");
 
-    env.user().applySpec();
-    awaitCompleted();
-    assertThat(pods()).filteredOn(before::contains).hasSize(2);
+    cluster.edit(_ -> {}).awaitPhase(ClusterPhase.COMPLETED);
+    assertThat(cluster.podUids()).filteredOn(before::contains).hasSize(2);
   }
 
   @Test
   void correctedSidecarUnblocksNewOrderedCluster() {
-    env.user().spec().podManagement("OrderedReady").sidecar("absent.example/x:1");
-    env.operator().start();
-    env.user().applySpec();
-    env.engine().run(Duration.ofMinutes(5));
-    assertThat(pods()).hasSize(1);
+    cluster.spec().podManagement("OrderedReady").sidecar("absent.example/x:1");
+    cluster.create().advance(Duration.ofMinutes(5));
+    assertThat(cluster.podUids()).hasSize(1);
 
     removeSidecar();
-    assertThat(pods()).hasSize(3);
+    assertThat(cluster.podUids()).hasSize(3);
   }
 
   @Test
   @Tag("full")
   void correctedSidecarUnblocksOrderedScaleUp() {
     createOrderedClusterThenAddSidecar(5);
-    assertThat(pods()).hasSize(4);
+    assertThat(cluster.podUids()).hasSize(4);
 
     removeSidecar();
-    assertThat(pods()).hasSize(5);
+    assertThat(cluster.podUids()).hasSize(5);
   }
 
   @Test
   @Tag("full")
   void orderedClusterRestartsItsFirstUnreadyPodFirst() {
     createOrderedClusterThenAddSidecar(3);
-    env.user().delete("Pod", "demo-0-0");
-    env.engine().run(Duration.ofMinutes(5));
+    cluster.deletePod("demo-0-0");
+    cluster.advance(Duration.ofMinutes(5));
     assertThat(env.user().pods()).filteredOn(pod -> !pod.pod().ready()).hasSize(2);
 
     removeSidecar();
   }
 
   private void createOrderedClusterThenAddSidecar(int size) {
-    env.user().spec().podManagement("OrderedReady").preflight(false);
-    env.operator().start();
-    env.user().applySpec();
-    awaitCompleted();
-    env.user().spec().size(size).sidecar("absent.example/x:1");
-    env.user().applySpec();
-    env.engine().run(Duration.ofMinutes(5));
+    cluster.spec().podManagement("OrderedReady").preflight(false);
+    cluster.create().awaitPhase(ClusterPhase.COMPLETED);
+    cluster
+        .edit(spec -> spec.size(size).sidecar("absent.example/x:1"))
+        .advance(Duration.ofMinutes(5));
   }
 
   private void removeSidecar() {
-    env.user().spec().sidecar("");
-    env.user().applySpec();
-    awaitCompleted();
+    cluster.edit(spec -> spec.sidecar("")).awaitPhase(ClusterPhase.COMPLETED);
   }
 
   private static JsonObject address(String address) {
@@ -128,24 +125,5 @@ class RuntimeErrorTest {
                 env.user().cluster().orElseThrow().key(),
                 WriteCondition.ANY,
                 whole -> whole.with("spec", whole.map("spec").overlaidBy(spec)));
-  }
-
-  private void awaitCompleted() {
-    env.engine().run(Duration.ofSeconds(10));
-    assertThat(
-            env.engine()
-                .runUntil(
-                    () -> status().phase().equals(Optional.of(ClusterPhase.COMPLETED)),
-                    Duration.ofMinutes(10)))
-        .as(status().phaseReason())
-        .isTrue();
-  }
-
-  private List<Uid> pods() {
-    return env.user().pods().stream().map(StoredObject::uid).toList();
-  }
-
-  private ClusterStatus status() {
-    return env.user().cluster().orElseThrow().clusterStatus();
   }
 }

@@ -2,10 +2,8 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.engine.Seed;
-import io.acko.domain.status.ClusterPhase;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,23 +35,19 @@ class WriteBudgetTest {
   }
 
   private static int writes(int seed) {
-    SimulationEnvironment env = new SimulationEnvironment(new Seed(seed), 100);
-    env.user().spec().pvcs(true);
-    env.operator().start();
-    env.user().applySpec();
-    boolean completed = env.engine().runUntil(() -> isCompleted(env), Duration.ofMinutes(10));
-    assertThat(completed).isTrue();
-    env.engine().run(Duration.ofMinutes(1));
-    int writes = (int) env.kubernetes().api().calls();
-    env.engine().run(Duration.ofMinutes(10));
-    assertThat(env.kubernetes().api().calls()).isEqualTo(writes);
-    return writes;
-  }
-
-  private static boolean isCompleted(SimulationEnvironment env) {
-    return env.user()
-        .cluster()
-        .flatMap(cluster -> cluster.clusterStatus().phase())
-        .equals(Optional.of(ClusterPhase.COMPLETED));
+    WhiteBoxCluster cluster = new WhiteBoxCluster(seed);
+    cluster.spec().pvcs(true);
+    cluster.run(
+        _ -> {
+          long writes =
+              cluster
+                  .withTimeout(Duration.ofMinutes(10))
+                  .start()
+                  .advance(Duration.ofMinutes(1))
+                  .apiWrites();
+          cluster.advance(Duration.ofMinutes(10));
+          assertThat(cluster.apiWrites()).isEqualTo(writes);
+        });
+    return (int) cluster.apiWrites();
   }
 }
