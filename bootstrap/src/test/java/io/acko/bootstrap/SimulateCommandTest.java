@@ -34,7 +34,7 @@ class SimulateCommandTest {
 
   @Test
   @Tag("full")
-  void rehearsesATemplatedClusterAndShowsTheTimelines() {
+  void simulatesATemplatedClusterAndShowsTheTimelines() {
     String report = folder.resolve("report.html").toString();
 
     String text = run(0, "samples/templated.yaml", "--fill", "10", "--verbose", "--html", report);

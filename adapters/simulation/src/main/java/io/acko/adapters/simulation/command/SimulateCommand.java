@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
       "Run the operator against simulated Kubernetes and Aerospike in virtual time.",
       "Without arguments, shows how the circuit breaker treats a permanent and a "
           + "transient failure, and an upgrade during a node drain.",
-      "With a manifest as FILE, rehearses an upgrade, a drain and a lost machine for "
+      "With a manifest as FILE, simulates an upgrade, a drain and a lost machine for "
           + "each of its clusters, and prints a verdict for each.",
       "With a scenario as FILE, runs your own spec changes, node drains and faults "
           + "while clients write (see samples/scenario-drain.yaml). Unless it expects "
@@ -55,10 +55,10 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:the simulation passed",
-      "1:a check or an expectation failed, or a rehearsal stopped writes",
+      "1:a check or an expectation failed, or a scenario stopped writes",
       "2:invalid file or option",
-      "4:in a rehearsal, the operator waits for a person",
-      "6:a rehearsal lost data"
+      "4:in a scenario, the operator waits for a person",
+      "6:a scenario lost data"
     })
 public final class SimulateCommand implements Callable<Integer> {
   private static final int DEFAULT_WIDTH = 120;
@@ -125,7 +125,7 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "How full the storage of a manifest's cluster is (default: ${DEFAULT-VALUE}).")
   private int fill = 50;
 
-  @Option(names = "--verbose", description = "Print the timeline of the demo or of each rehearsal.")
+  @Option(names = "--verbose", description = "Print the timeline of the demo or of each scenario.")
   private boolean verbose = false;
 
   public SimulateCommand(Map<String, String> environment, InputStream input) {
@@ -145,7 +145,7 @@ public final class SimulateCommand implements Callable<Integer> {
     List<ParsedResource> documents =
         file.map(name -> InputFiles.documents(name, input)).orElse(List.of());
     if (documents.stream().anyMatch(one -> !one.kind().isEmpty() || !one.apiVersion().isEmpty())) {
-      return rehearse(documents, file.orElseThrow());
+      return simulateManifest(documents, file.orElseThrow());
     }
     if (isGiven("--fill")) {
       throw new UsageException("--fill requires a manifest. In a scenario file, set `fill: 50%`.");
@@ -167,7 +167,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return seeds > 0 ? many(from.or(() -> seed).orElse(1L), this::demo) : demo();
   }
 
-  private int rehearse(List<ParsedResource> resources, String name) {
+  private int simulateManifest(List<ParsedResource> resources, String name) {
     if (fill < 0 || fill > 100) {
       throw new UsageException("--fill is " + fill + ". Use a percentage from 0 to 100.");
     }
@@ -175,8 +175,8 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new UsageException("--seeds cannot be used with a manifest. Use --seed.");
     }
     List<Integer> reports = new ArrayList<>();
-    RehearsalRunner runner =
-        new RehearsalRunner(
+    ManifestRunner runner =
+        new ManifestRunner(
             writer(),
             fill,
             seed.orElse(1L),

@@ -1,9 +1,9 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.simulation.report.RehearsalVerdict;
-import io.acko.adapters.simulation.report.RehearsalVerdict.Outcome;
-import io.acko.adapters.simulation.scenario.demo.Rehearsal;
+import io.acko.adapters.simulation.report.ScenarioVerdict;
+import io.acko.adapters.simulation.report.ScenarioVerdict.Outcome;
+import io.acko.adapters.simulation.scenario.demo.StandardScenario;
 import io.acko.adapters.simulation.scenario.script.ScriptRunner;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.ui.file.InputCluster;
@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Runs {@code acko simulate MANIFEST}: every rehearsal for every cluster of a file. */
-final class RehearsalRunner {
+/** Runs {@code acko simulate MANIFEST}: every scenario for every cluster of a file. */
+final class ManifestRunner {
   private final TextWriter writer;
   private final int fillPercent;
   private final long seed;
@@ -31,7 +31,7 @@ final class RehearsalRunner {
    *
    * @param details receives each run before the verdicts, with a name that suits a file
    */
-  RehearsalRunner(
+  ManifestRunner(
       TextWriter writer, int fillPercent, long seed, BiConsumer<String, RunRecording> details) {
     this.writer = writer;
     this.fillPercent = fillPercent;
@@ -46,12 +46,12 @@ final class RehearsalRunner {
     List<Outcome> outcomes = new ArrayList<>();
     for (InputCluster cluster : clusters) {
       String prefix = clusters.size() == 1 ? "" : cluster.key().name() + "-";
-      Map<Rehearsal, RehearsalVerdict> verdicts = new EnumMap<>(Rehearsal.class);
-      for (Rehearsal rehearsal : Rehearsal.values()) {
-        String title = cluster.key() + ": " + rehearsal.text();
-        RunRecording run = ScriptRunner.run(rehearsal.script(cluster, fillPercent, seed), title);
-        details.accept(prefix + rehearsal.text().replace(' ', '-'), run);
-        verdicts.put(rehearsal, RehearsalVerdict.of(run));
+      Map<StandardScenario, ScenarioVerdict> verdicts = new EnumMap<>(StandardScenario.class);
+      for (StandardScenario scenario : StandardScenario.values()) {
+        String title = cluster.key() + ": " + scenario.text();
+        RunRecording run = ScriptRunner.run(scenario.script(cluster, fillPercent, seed), title);
+        details.accept(prefix + scenario.text().replace(' ', '-'), run);
+        verdicts.put(scenario, ScenarioVerdict.of(run));
       }
       writer.line(cluster.key() + ", " + fillPercent + "% full, with client writes:");
       verdicts.forEach(this::print);
@@ -66,9 +66,9 @@ final class RehearsalRunner {
     return Collections.max(outcomes).exitCode();
   }
 
-  private void print(Rehearsal rehearsal, RehearsalVerdict verdict) {
+  private void print(StandardScenario scenario, ScenarioVerdict verdict) {
     writer.item(
-        "  %-14s%-14s".formatted(rehearsal.text(), verdict.outcome().text()), verdict.figures());
+        "  %-14s%-14s".formatted(scenario.text(), verdict.outcome().text()), verdict.figures());
     verdict.causes().forEach(cause -> writer.text("    ", cause));
   }
 

@@ -20,12 +20,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The result of one rehearsal.
+ * The result of one scenario.
  *
  * @param figures what was lost, how long it took, and the longest wait
  * @param causes why it did not pass, and what to do
  */
-public record RehearsalVerdict(Outcome outcome, String figures, List<String> causes) {
+public record ScenarioVerdict(Outcome outcome, String figures, List<String> causes) {
   /** A shorter wait is one of the checks between two steps. */
   private static final Duration NOTABLE_WAIT = Duration.ofSeconds(20);
 
@@ -58,12 +58,12 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
     }
   }
 
-  public RehearsalVerdict {
+  public ScenarioVerdict {
     causes = List.copyOf(causes);
   }
 
   /** Classifies a run that started with its only action. */
-  public static RehearsalVerdict of(RunRecording run) {
+  public static ScenarioVerdict of(RunRecording run) {
     String figures = figures(run);
     if (run.chart().last().missing() > 0) {
       Optional<Problem> loss = firstProblem(run, problem -> problem.is(Category.DATA_LOSS));
@@ -79,7 +79,7 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
       return explained(Outcome.STOPS_WRITES, figures, full, run);
     }
     if (run.passed()) {
-      return new RehearsalVerdict(Outcome.OK, figures, List.of());
+      return new ScenarioVerdict(Outcome.OK, figures, List.of());
     }
     Optional<Problem> wait = pendingWait(run);
     // A wait explains one failed check: that the cluster did not become stable.
@@ -98,14 +98,14 @@ public record RehearsalVerdict(Outcome outcome, String figures, List<String> cau
         .or(() -> status.problem(Category.EXPECTED_WAIT));
   }
 
-  private static RehearsalVerdict explained(
+  private static ScenarioVerdict explained(
       Outcome outcome, String figures, Optional<Problem> cause, RunRecording run) {
     List<String> causes =
         cause
             .map(one -> List.of(one.reason().text() + ": " + one.message(), "→ " + one.action()))
             .orElseGet(() -> run.problems().stream().map(ObservedProblem::text).toList());
-    return new RehearsalVerdict(
-        outcome, figures, causes.stream().map(RehearsalVerdict::withoutSimulatedId).toList());
+    return new ScenarioVerdict(
+        outcome, figures, causes.stream().map(ScenarioVerdict::withoutSimulatedId).toList());
   }
 
   private static String withoutSimulatedId(String text) {

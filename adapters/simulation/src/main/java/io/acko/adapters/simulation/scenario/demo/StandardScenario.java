@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The standard scenarios of {@code acko simulate MANIFEST}. */
-public enum Rehearsal {
+public enum StandardScenario {
   UPGRADE,
   DRAIN,
   LOST_MACHINE;
@@ -62,7 +62,7 @@ public enum Rehearsal {
         List.of());
   }
 
-  /** Removes what would keep the cluster from starting with the rehearsal's data. */
+  /** Removes what would keep the cluster from starting with the scenario's data. */
   private static JsonObject running(JsonObject spec) {
     JsonObject started = spec.without("paused").without("bootstrap");
     return spec.get("lifecycle").isEmpty()
