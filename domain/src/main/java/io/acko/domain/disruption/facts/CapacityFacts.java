@@ -139,10 +139,15 @@ public final class CapacityFacts {
 
   /**
    * Returns the forecast for the factors of the spec. They take effect before the rest of it, so
-   * only the present nodes count. Once one node has a factor, the others must get it, or migrations
-   * stall.
+   * they must fit on the present nodes, and then on those that a scale-down leaves. Once one node
+   * has a factor, the others must get it, or migrations stall.
    */
   public Assessment ofReplicas() {
+    Assessment present = cluster.withReplicas(desiredFactors());
+    if (!present.breaches().isEmpty()) {
+      return present;
+    }
+
     Layout layout = cluster.layout();
     List<String> surplus =
         layout.nodes().stream()

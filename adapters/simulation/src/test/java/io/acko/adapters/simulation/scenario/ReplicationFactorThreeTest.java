@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,5 +46,17 @@ class ReplicationFactorThreeTest {
     cluster.advance(SETTLE_TIME);
     cluster.oracles().convergence().requireWithin(ConvergenceDeadline.of(env));
     assertThat(cluster.awaitReady().records().written()).isPositive();
+  }
+
+  /** Seed 1400095: of three nodes, the one without a partner holds everything at either factor. */
+  @Test
+  void thirdReplicaWaitsForRoomOnThePresentNodesDespiteAScaleDown() {
+    cluster.spec().size(4).racks(2).acrossRacks(true);
+    cluster.start().fill(0.5).advance(Duration.ofMinutes(1));
+
+    cluster.edit(spec -> spec.size(3).replicationFactor(3)).advance(Duration.ofMinutes(3));
+
+    assertThat(cluster.status().phaseReason()).contains("with the new replication factor");
+    cluster.edit(spec -> spec.size(4).replicationFactor(2)).awaitReady();
   }
 }
