@@ -2,47 +2,59 @@ package io.acko.adapters.simulation.backup;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
-import io.acko.adapters.simulation.backup.SimulatedBackupStore.Lineage;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.json.JsonArray;
+import io.acko.domain.backup.job.JobReport;
+import io.acko.domain.backup.job.JobRequest;
+import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.backup.job.StoreDecisions;
+import io.acko.domain.backup.store.BackupData;
+import io.acko.domain.backup.store.StoreContents;
+import io.acko.domain.backup.store.StoreOperation;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RestoreSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Does what the scripts of one Job's pod do. Each container is a list of actions, between which
- * time passes. A container is recognized by its name, and reads the same variables as its script.
+ * The containers of one Job's pod, each recognized by its name. Those of the operator's image call
+ * {@link StoreDecisions}, as they really do. The others move records and files, in actions between
+ * which time passes.
  */
 final class JobContainers {
 
-  /** A scan or a restore takes this many actions, so that a fault can hit in the middle. */
+  /** A scan, a restore or a deletion takes this many actions, so that a fault can interrupt it. */
   private static final int PARTS = 2;
 
+  private static final String REQUEST = "REQUEST";
+
+  private final SimulationEngine engine;
   private final SimulatedAerospike aerospike;
   private final SimulatedBackupStore store;
   private final List<String> keys;
   private final StoredObject pod;
-  private final SimulationEngine engine;
-  private final Map<String, String> variables = new TreeMap<>();
-  private final Map<String, Integer> written = new TreeMap<>();
-  private JsonObject result = JsonObject.EMPTY;
+  private final JobRequest request;
 
-  /** A part of a script. It returns the termination message of a failure, if it fails. */
-  interface Action extends Supplier<Optional<String>> {}
+  // The scratch volume, on which each container leaves something for the next ones.
+  private final Map<String, Integer> written = new TreeMap<>();
+  private final List<StoreOperation> changes = new ArrayList<>();
+  private StoreContents fetched = StoreContents.EMPTY;
+  private Optional<BackupData> measured = Optional.empty();
+  private Optional<JobResult> result = Optional.empty();
 
   JobContainers(
       SimulationEngine engine,
@@ -55,69 +67,117 @@ final class JobContainers {
     this.store = store;
     this.keys = keys;
     this.pod = pod;
+    request =
+        of(pod).stream()
+            .flatMap(container -> request(container).stream())
+            .findFirst()
+            .flatMap(JobRequest::parse)
+            .orElseThrow();
   }
 
-  /** Returns the termination message of the last container. */
-  String result() {
-    return JsonPrinter.print(result);
+  /** Returns the containers of a pod in the order in which they run. */
+  static List<JsonObject> of(StoredObject pod) {
+    return Stream.of("initContainers", "containers")
+        .flatMap(list -> pod.spec().list(list).maps().stream())
+        .toList();
   }
 
-  List<Action> start(JsonObject container) {
-    container
-        .list("env")
-        .maps()
-        .forEach(
-            one -> variables.put(one.text("name").orElseThrow(), one.text("value").orElse("")));
+  /** Returns whether a container only decides, so that no fault can affect it. */
+  static boolean decides(JsonObject container) {
+    return request(container).isPresent();
+  }
+
+  private static Optional<String> request(JsonObject container) {
+    return container.list("env").maps().stream()
+        .filter(variable -> variable.has("name", REQUEST))
+        .flatMap(variable -> variable.text("value").stream())
+        .map(value -> value.replace("$$", "$"))
+        .findFirst();
+  }
+
+  boolean hasFailed() {
+    return result.orElse(null) instanceof JobResult.Failed;
+  }
+
+  /** Returns the termination message of the last container, or of the one that has failed. */
+  String message() {
+    return JobReport.text(result.orElseThrow());
+  }
+
+  List<Runnable> actions(JsonObject container) {
     String name = container.text("name").orElseThrow();
     return switch (name) {
-      case "check-store" -> List.of(inStore(this::prepare));
+      case "read-store" -> List.of(inStore(() -> fetched = store.contents()));
+      case "read-backup" -> List.of(inStore(this::readBackup));
+      case "prepare-store", "write-manifest" -> List.of(inStore(() -> changes.forEach(store::apply)));
+      case "change-store" -> inParts(part -> part(changes, part).forEach(store::apply));
+      case "check-cluster", "create-indexes" -> List.of(this::checkCluster);
       case "back-up" -> inParts(this::scan);
-      case "check-cluster", "prepare-cluster" -> List.of(this::checkCluster);
-      case "write-manifest" -> List.of(inStore(this::writeManifest));
-      case "find-backup" -> List.of(inStore(this::find));
-      case "verify-checksums" -> List.of(inStore(this::requireBackup));
       case "restore" -> inParts(this::restore);
-      case "list-backups" -> List.of(inStore(this::list));
-      case "delete-backups" ->
-          List.of(
-              inStore(() -> forEachOwned(id -> store.setComplete(id, false))),
-              inStore(() -> forEachOwned(id -> store.directories().remove(id))));
+      case "plan-backup" -> List.of(this::planBackup);
+      case "plan-restore" -> List.of(this::planRestore);
+      case "judge-backup", "judge-restore", "find-backup", "list-backups", "plan-deletion" ->
+          List.of(this::decide);
       default -> throw new IllegalArgumentException("The simulation has no container " + name);
     };
   }
 
-  private List<Action> inParts(IntFunction<Optional<String>> part) {
-    return IntStream.range(0, PARTS).mapToObj(index -> inStore(() -> part.apply(index))).toList();
+  private List<Runnable> inParts(IntConsumer part) {
+    return IntStream.range(0, PARTS).mapToObj(index -> inStore(() -> part.accept(index))).toList();
   }
 
-  private Action inStore(Action action) {
+  private Runnable inStore(Runnable action) {
     return () ->
         store
             .outage()
-            .map(reason -> reason.text() + " The store refuses the request")
-            .or(this::requireDirectory)
-            .or(action);
+            .ifPresentOrElse(reason -> fail(reason, "The store refuses the request"), action);
   }
 
-  private Optional<String> prepare() {
-    owned().toList().reversed().stream()
-        .takeWhile(id -> !store.complete().contains(id))
-        .forEach(id -> store.directories().remove(id));
-    variables.put(
-        "BACKUP_ID", variable("ID_PREFIX") + "-" + JsonDigest.of(pod.uid().text()).substring(0, 8));
-    store
-        .directories()
-        .put(
-            id(),
-            new SimulatedBackupStore.Directory(variable("OWNER_FILE"), new TreeMap<>(), false));
-    return Optional.empty();
+  private void readBackup() {
+    fetched = store.contents();
+    measured = Optional.of(store.measure(id()));
+  }
+
+  private void planBackup() {
+    JobTask.Backup task = (JobTask.Backup) request.task();
+    String owner = task.scheduleName().orElse(request.ownerUid().text());
+    changes.addAll(decisions().cleanUp(id(), owner));
+    changes.add(decisions().claim(id(), owner));
+  }
+
+  private void planRestore() {
+    decisions()
+        .verify(id(), measured.orElseThrow().checksums())
+        .ifPresent(damage -> result = Optional.of(damage));
+  }
+
+  private void decide() {
+    StoreDecisions.Decision decision =
+        switch (request.task()) {
+          case JobTask.Backup task -> decisions().complete(task, id(), measured.orElseThrow());
+          case JobTask.Find task -> new StoreDecisions.Decision(List.of(), decisions().find(task));
+          case JobTask.Restore task -> new StoreDecisions.Decision(List.of(), restored(task));
+          case JobTask.ListBackups task -> decisions().list(task);
+          case JobTask.Describe task -> decisions().describe(task);
+          case JobTask.Delete task -> decisions().delete(task);
+        };
+    changes.clear();
+    changes.addAll(decision.operations());
+    result = Optional.of(decision.result());
+  }
+
+  private StoreDecisions decisions() {
+    return new StoreDecisions(request.cluster(), request.destination().url(), fetched, engine.now());
   }
 
   /** Like the real scan, it takes a partition whose replicas are all gone for an empty one. */
-  private Optional<String> scan(int part) {
-    for (String namespace : words("NAMESPACES")) {
-      SortedMap<String, String> records =
-          directory().records().computeIfAbsent(namespace, _ -> new TreeMap<>());
+  private void scan(int part) {
+    JobTask.Backup task = (JobTask.Backup) request.task();
+    if (!hasDirectory()) {
+      return;
+    }
+    for (String namespace : task.namespaces()) {
+      SortedMap<String, String> records = store.dataFile(id(), namespace);
       for (String key : part(keys, part)) {
         switch (connect(namespace)
             .map(path -> path.read(key))
@@ -125,206 +185,104 @@ final class JobContainers {
           case DataPath.Read.Found(String value, int _) -> records.put(key, value);
           case DataPath.Read.NotFound _ -> {}
           case DataPath.Read.Unavailable(String why) -> {
-            return Optional.of("JobFailed " + why);
+            fail(FailureReason.JOB_FAILED, why);
+            return;
           }
         }
       }
     }
-    return Optional.empty();
   }
 
-  private Optional<String> checkCluster() {
-    return nodes()
-        .filter(
+  private void checkCluster() {
+    Optional<String> key = Optional.of(servers().clusterKey());
+    nodes()
+        .filter(node -> !aerospike.info(node, "cluster-stable:").equals(key))
+        .findFirst()
+        .ifPresent(
             node ->
-                !aerospike
-                    .info(node, "cluster-stable:")
-                    .equals(Optional.of(variable("CLUSTER_KEY"))))
-        .map(node -> "ClusterChanged " + node.name() + " no longer reports the cluster key")
-        .findFirst();
+                fail(
+                    FailureReason.CLUSTER_CHANGED,
+                    node.name() + " no longer reports the cluster key"));
   }
 
-  private Optional<String> writeManifest() {
-    store.setLineage(id(), lineage());
-    store.setComplete(id(), true);
-    return report("BackedUp", JsonObject.of("backup", summary()));
-  }
-
-  /** The next attempt may have deleted the files of a pod that still runs. */
-  private Optional<String> requireDirectory() {
-    boolean writes = variables.containsKey("ID_PREFIX") && variables.containsKey("BACKUP_ID");
-    return Optional.of("JobFailed Files are missing")
-        .filter(_ -> writes && !store.directories().containsKey(id()));
-  }
-
-  private Lineage lineage() {
-    Lineage own =
-        new Lineage(Lineage.GOOD, id(), variable("CLUSTER_UID"), variable("NO_LOSS_SINCE"));
-    if (store.complete().isEmpty()) {
-      return own;
+  private void restore(int part) {
+    JobTask.Restore task = (JobTask.Restore) request.task();
+    if (!hasDirectory()) {
+      return;
     }
-    String last = store.complete().getLast();
-    boolean restored =
-        store.good().getLast().equals(variable("RESTORED_ID"))
-            && last.compareTo(variable("RESTORED_AT")) < 0;
-    String previous = restored ? store.good().getLast() : last;
-    Lineage before = store.lineage(previous).orElse(own);
-    if (!restored && !before.clusterUid().equals(own.clusterUid())) {
-      return own.interrupted("NewCluster", id());
-    }
-    if (!restored && !before.noLossSince().equals(own.noLossSince())) {
-      return own.interrupted("LossReported", id());
-    }
-    boolean dropped =
-        words("NAMESPACES").stream()
-            .filter(name -> !words("CACHES").contains(name))
-            .anyMatch(
-                name -> 3 * store.keys(id(), name).size() < 2 * store.keys(previous, name).size());
-    return dropped
-        ? own.interrupted("RecordsDropped", id())
-        : own.interrupted(before.state(), before.since());
-  }
-
-  private Optional<String> find() {
-    if (id().isEmpty()) {
-      if (store.complete().isEmpty()) {
-        return report("NoBackup", JsonObject.EMPTY);
-      }
-      variables.put("BACKUP_ID", store.good().getLast());
-    }
-    return requireBackup().or(() -> report("Found", JsonObject.of("backup", summary())));
-  }
-
-  private Optional<String> requireBackup() {
-    return store.complete().contains(id())
-        ? Optional.empty()
-        : Optional.of("BackupNotFound " + id() + " has no manifest");
-  }
-
-  private Optional<String> restore(int part) {
-    List<JsonObject> counts = new ArrayList<>();
-    for (var namespace : directory().records().entrySet()) {
-      String name = namespace.getKey();
-      if (!words("NAMESPACES").contains(name)) {
-        continue;
-      }
-      SortedMap<String, String> records = namespace.getValue();
-      for (String key : part(List.copyOf(records.keySet()), part)) {
-        Optional<DataPath> path = connect(name);
-        if (!variable("EXISTING_RECORDS").equals("Overwrite")
-            && path.filter(one -> one.read(key) instanceof DataPath.Read.Found).isPresent()) {
+    boolean overwrites = task.existingRecords() == RestoreSpec.ExistingRecords.OVERWRITE;
+    for (String namespace : task.namespaces()) {
+      SortedMap<String, String> records = store.dataFile(id(), namespace);
+      for (Map.Entry<String, String> record : part(List.copyOf(records.entrySet()), part)) {
+        Optional<DataPath> path = connect(namespace);
+        if (!overwrites
+            && path.isPresent()
+            && path.get().read(record.getKey()) instanceof DataPath.Read.Found) {
           continue;
         }
-        String value = records.getOrDefault(key, "");
-        if (path.filter(
-                one ->
-                    one.write(key, value, engine.now().toEpochMilli())
-                        instanceof DataPath.Write.Acked)
-            .isEmpty()) {
-          return Optional.of("JobFailed A write has failed");
+        long now = engine.now().toEpochMilli();
+        if (path.isEmpty()
+            || !(path.get().write(record.getKey(), record.getValue(), now)
+                instanceof DataPath.Write.Acked)) {
+          fail(FailureReason.JOB_FAILED, "A write has failed");
+          return;
         }
-        written.merge(name, 1, Integer::sum);
+        written.merge(namespace, 1, Integer::sum);
       }
-      int count = written.getOrDefault(name, 0);
-      counts.add(
-          JsonObject.build()
-              .put("name", name)
-              .put("written", count)
-              .put("expired", 0)
-              .put("existed", records.size() - count)
-              .build());
     }
-    return report("Restored", JsonObject.of("namespaces", JsonArray.of(counts)));
   }
 
-  private Optional<String> list() {
-    store.confirm(variable("CONFIRM"));
-    List<String> complete =
-        Lineage.DECIDED.stream()
-            .flatMap(state -> owned().filter(id -> store.state(id).equals(state)))
-            .filter(store.complete()::contains)
-            .toList();
-    return report(
-        "Listed",
-        JsonObject.build()
-            .put("completeCount", complete.size())
-            .put("complete", JsonArray.ofTexts(complete))
-            .build());
+  private JobResult restored(JobTask.Restore task) {
+    List<JobResult.RestoredNamespace> counts = new ArrayList<>();
+    for (String name : task.namespaces()) {
+      int count = written.getOrDefault(name, 0);
+      long existed = measured.orElseThrow().records(name) - count;
+      counts.add(new JobResult.RestoredNamespace(name, count, /* expired= */ 0, existed));
+    }
+    return new JobResult.Restored(counts, List.of());
   }
 
-  private Optional<String> forEachOwned(Consumer<String> deletion) {
-    owned().filter(words("BACKUP_IDS")::contains).toList().forEach(deletion);
-    return report("Deleted", JsonObject.EMPTY);
+  /** Fails the Job if another one has deleted the directory since this one started. */
+  private boolean hasDirectory() {
+    if (store.directories().contains(id().text())) {
+      return true;
+    }
+    fail(FailureReason.JOB_FAILED, "Files are missing");
+    return false;
   }
 
-  private Stream<String> owned() {
-    return store.directories().entrySet().stream()
-        .filter(one -> one.getValue().owner().equals(variable("OWNER_FILE")))
-        .map(Map.Entry::getKey);
-  }
-
-  private JsonObject summary() {
-    List<JsonObject> namespaces = new ArrayList<>();
-    directory()
-        .records()
-        .forEach(
-            (name, records) ->
-                namespaces.add(
-                    JsonObject.build()
-                        .put("name", name)
-                        .put("records", records.size())
-                        .put("dataBytes", records.size() * store.recordBytes())
-                        .put("indexes", 0)
-                        .build()));
-    return JsonObject.build()
-        .put("id", id())
-        .put("serverVersion", "simulated")
-        .put("sizeBytes", 0)
-        .put("namespaces", JsonArray.of(namespaces))
-        .build();
-  }
-
-  private Optional<String> report(String kind, JsonObject fields) {
-    String unconfirmed =
-        store.complete().reversed().stream()
-            .limit(1)
-            .filter(id -> !store.good().contains(id))
-            .map(id -> id + " " + store.state(id))
-            .findAny()
-            .orElse("");
-    result =
-        fields.overlaidBy(JsonObject.ofTexts(Map.of("result", kind, "unconfirmed", unconfirmed)));
-    return Optional.empty();
+  private void fail(FailureReason reason, String message) {
+    result = Optional.of(new JobResult.Failed(new Failure.PodFailed(reason, message)));
   }
 
   private Optional<DataPath> connect(String namespace) {
     return nodes().flatMap(node -> aerospike.through(node, namespace).stream()).findFirst();
   }
 
-  /** An address starts with the name of the pod. */
+  /** The DNS name of a node starts with the name of its pod. */
   private Stream<ObjectKey> nodes() {
-    return words("NODES").stream()
-        .map(address -> pod.key().sibling(Kinds.POD, address.substring(0, address.indexOf('.'))));
+    return servers().nodes().stream()
+        .map(JobTask.Node::host)
+        .map(host -> pod.key().sibling(Kinds.POD, host.substring(0, host.indexOf('.'))));
   }
 
-  private static List<String> part(List<String> all, int part) {
-    return all.subList(all.size() * part / PARTS, all.size() * (part + 1) / PARTS);
+  private JobTask.Servers servers() {
+    return request.task() instanceof JobTask.Backup backup
+        ? backup.servers()
+        : ((JobTask.Restore) request.task()).servers();
   }
 
-  private SimulatedBackupStore.Directory directory() {
-    return Optional.ofNullable(store.directories().get(id())).orElseThrow();
+  private BackupId id() {
+    if (request.task() instanceof JobTask.Backup backup) {
+      String attempt = JsonDigest.of(pod.uid().text()).substring(0, 8);
+      return new BackupId(BackupId.prefix(backup.startedAt(), backup.backupName()) + "-" + attempt);
+    }
+    return ((JobTask.Restore) request.task()).backup();
   }
 
-  private String id() {
-    return variable("BACKUP_ID");
-  }
-
-  private List<String> words(String name) {
-    return List.of(variable(name).split("[ ,]", -1));
-  }
-
-  private String variable(String name) {
-    return Optional.ofNullable(variables.get(name))
-        .orElseThrow(() -> new IllegalStateException("No variable " + name));
+  /** An odd item goes to the earlier part. */
+  private static <T> List<T> part(List<T> all, int part) {
+    return all.subList(
+        Math.ceilDiv(all.size() * part, PARTS), Math.ceilDiv(all.size() * (part + 1), PARTS));
   }
 }

@@ -1,120 +1,61 @@
 package io.acko.adapters.simulation.backup;
 
+import io.acko.domain.backup.store.BackupData;
+import io.acko.domain.backup.store.BackupLineage;
+import io.acko.domain.backup.store.BackupManifest;
+import io.acko.domain.backup.store.BackupOrigin;
+import io.acko.domain.backup.store.StoreContents;
+import io.acko.domain.backup.store.StoreLayout;
+import io.acko.domain.backup.store.StoreOperation;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.BackupState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
-/** A bucket with one directory for each attempt of a backup. */
+/** A bucket with one directory for each attempt of a backup. It holds files and decides nothing. */
 public final class SimulatedBackupStore {
 
   private final SortedMap<String, Directory> directories = new TreeMap<>();
   private Optional<FailureReason> outage = Optional.empty();
   private long recordBytes = 100;
-  private final SortedMap<String, Lineage> lineages = new TreeMap<>();
-  private final Set<String> decided = new TreeSet<>();
 
-  /**
-   * The files of one attempt.
-   *
-   * @param owner the name of the file that says which schedule may delete it
-   * @param records the values by namespace and key
-   * @param complete whether it has a manifest
-   */
-  public record Directory(
-      String owner, SortedMap<String, SortedMap<String, String>> records, boolean complete) {}
+  private static final class Directory {
+    /** The text of each file by its name, except for the data files. */
+    final SortedMap<String, String> files = new TreeMap<>();
 
-  /**
-   * The lineage in a manifest, with the effect of a confirmation.
-   *
-   * @param since the backup with which the state began
-   */
-  record Lineage(String state, String since, String clusterUid, String noLossSince) {
-    static final String GOOD = "Good";
+    /** One data file for each namespace, with the values by key. */
+    final SortedMap<String, SortedMap<String, String>> records = new TreeMap<>();
 
-    /** The states that retention may delete, in that order. */
-    static final List<String> DECIDED = List.of("Superseded", GOOD);
-
-    Lineage interrupted(String why, String id) {
-      return new Lineage(why, id, clusterUid, noLossSince);
-    }
+    /** Whether a Job has written the manifest and none has deleted it. A fault does not count. */
+    boolean complete;
   }
 
-  /** A backup that a test has added has no lineage, and is good. */
-  Optional<Lineage> lineage(String id) {
-    return Optional.ofNullable(history().get(id));
+  /** Returns the names of all directories, oldest first. */
+  public List<String> directories() {
+    return List.copyOf(directories.keySet());
   }
 
-  /** Returns the lineages as {@code read_manifests} of the scripts reads them. */
-  private SortedMap<String, Lineage> history() {
-    SortedMap<String, Lineage> history = new TreeMap<>(lineages);
-    history.keySet().retainAll(complete());
-    String since = "";
-    for (Map.Entry<String, Lineage> entry : history.entrySet()) {
-      Lineage one = entry.getValue();
-      if (one.state().equals(Lineage.GOOD) && one.since().compareTo(since) < 0) {
-        one =
-            one.interrupted(
-                decided.contains(entry.getKey()) ? Lineage.GOOD : "Diverged", entry.getKey());
-        entry.setValue(one);
-      }
-      if (one.state().equals(Lineage.GOOD)) {
-        since = one.since();
-      }
-    }
-    return history;
-  }
-
-  void setLineage(String id, Lineage lineage) {
-    lineages.put(id, lineage);
-  }
-
-  String state(String id) {
-    return lineage(id).map(Lineage::state).orElse(Lineage.GOOD);
-  }
-
-  List<String> good() {
-    return complete().stream().filter(id -> state(id).equals(Lineage.GOOD)).toList();
-  }
-
-  void confirm(String id) {
-    if (complete().contains(id)) {
-      history()
-          .forEach(
-              (other, one) -> {
-                if (one.since().compareTo(id) <= 0 && !Lineage.DECIDED.contains(one.state())) {
-                  String state = other.compareTo(id) < 0 ? "Superseded" : Lineage.GOOD;
-                  lineages.computeIfPresent(
-                      other, (_, stored) -> stored.interrupted(state, stored.since()));
-                  decided.add(other);
-                }
-              });
-    }
+  /** Returns the IDs of the backups, oldest first, including those that a fault has damaged. */
+  public List<String> complete() {
+    return directories.entrySet().stream()
+        .filter(one -> one.getValue().complete)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns the keys that a backup has of a namespace. */
   public Set<String> keys(String id, String namespace) {
-    return Optional.ofNullable(directories.get(id))
-        .map(files -> files.records().get(namespace))
-        .map(Map::keySet)
-        .orElse(Set.of());
-  }
-
-  /** Returns the directories by backup id. The map can be changed. */
-  public SortedMap<String, Directory> directories() {
-    return directories;
-  }
-
-  /** Returns the ids of the complete backups, oldest first. */
-  public List<String> complete() {
-    return directories.entrySet().stream()
-        .filter(one -> one.getValue().complete())
-        .map(Map.Entry::getKey)
-        .toList();
+    return records(new BackupId(id)).getOrDefault(namespace, new TreeMap<>()).keySet();
   }
 
   /** Makes every access fail with a reason, or none. */
@@ -122,21 +63,133 @@ public final class SimulatedBackupStore {
     outage = reason;
   }
 
-  /** Sets the storage that a manifest reports for each record. */
+  /** Sets the storage that later manifests report for each record. */
   public void setRecordBytes(long bytes) {
     recordBytes = bytes;
   }
 
-  long recordBytes() {
-    return recordBytes;
+  /**
+   * Adds or replaces a good backup that no Job of this simulation has written.
+   *
+   * @param keys the keys of each namespace, which are also their values
+   */
+  public void add(
+      BackupId id,
+      ClusterKey cluster,
+      String schedule,
+      BackupOrigin origin,
+      Map<String, List<String>> keys) {
+    remove(id.text());
+    keys.forEach((namespace, all) -> all.forEach(key -> dataFile(id, namespace).put(key, key)));
+    BackupLineage first =
+        new BackupLineage(
+            BackupState.GOOD,
+            origin.clusterUid().text(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
+    BackupManifest manifest =
+        new BackupManifest(cluster, measure(id), origin, first, JsonObject.EMPTY);
+    write(id.text(), StoreLayout.ownerFile(cluster, schedule), "");
+    write(id.text(), StoreLayout.MANIFEST, manifest.print(id));
+    write(id.text(), StoreLayout.COMPLETE, "");
+  }
+
+  /** Copies a directory under another name. */
+  public void copy(String id, String to) {
+    Directory source = directory(id);
+    directory(to).records.putAll(source.records);
+    directory(to).files.putAll(source.files);
+    directory(to).complete = source.complete;
+  }
+
+  /** Deletes a directory. */
+  public void remove(String id) {
+    directories.remove(id);
+  }
+
+  /** Changes the text of a manifest, if the backup has one. */
+  public void editManifest(String id, UnaryOperator<String> edit) {
+    directory(id).files.computeIfPresent(StoreLayout.MANIFEST, (_, text) -> edit.apply(text));
+  }
+
+  /** Loses the manifest of a backup, and nothing else. */
+  public void loseManifest(String id) {
+    directory(id).files.remove(StoreLayout.MANIFEST);
   }
 
   Optional<FailureReason> outage() {
     return outage;
   }
 
-  void setComplete(String id, boolean complete) {
-    directories.computeIfPresent(
-        id, (_, files) -> new Directory(files.owner(), files.records(), complete));
+  /** Returns what a Job fetches for its decision. */
+  StoreContents contents() {
+    SortedMap<String, String> files = new TreeMap<>();
+    directories.forEach(
+        (id, directory) ->
+            directory.files.forEach((name, text) -> files.put(id + "/" + name, text)));
+    return new StoreContents(files);
+  }
+
+  void apply(StoreOperation operation) {
+    switch (operation) {
+      case StoreOperation.WriteFile(String path, String text) ->
+          write(directoryOf(path), nameOf(path), text);
+      case StoreOperation.DeleteFile(String path) -> delete(directoryOf(path), nameOf(path));
+      case StoreOperation.RemoveDirectory(BackupId id) -> remove(id.text());
+    }
+  }
+
+  /** Returns the values of a backup by namespace and key; none if it has no directory. */
+  SortedMap<String, SortedMap<String, String>> records(BackupId id) {
+    return directories.getOrDefault(id.text(), new Directory()).records;
+  }
+
+  /** Returns the records of a namespace, for the caller to add to. */
+  SortedMap<String, String> dataFile(BackupId id, String namespace) {
+    return directory(id.text()).records.computeIfAbsent(namespace, _ -> new TreeMap<>());
+  }
+
+  /** Returns the counts and checksums of the data files. */
+  BackupData measure(BackupId id) {
+    List<BackupData.Namespace> namespaces = new ArrayList<>();
+    SortedMap<String, String> checksums = new TreeMap<>();
+    records(id)
+        .forEach(
+            (name, values) -> {
+              int count = values.size();
+              namespaces.add(
+                  new BackupData.Namespace(
+                      name, count, /* indexes= */ 0, /* udfs= */ 0, /* files= */ 1, count * recordBytes));
+              checksums.put(name + "/0.asb", JsonDigest.of(values.toString()));
+            });
+    return new BackupData("simulated", /* sizeBytes= */ 0, namespaces, /* indexes= */ "", checksums, List.of());
+  }
+
+  private void write(String id, String name, String text) {
+    Directory directory = directory(id);
+    directory.files.put(name, text);
+    directory.complete |= name.equals(StoreLayout.MANIFEST);
+  }
+
+  private void delete(String id, String name) {
+    Directory directory = directories.get(id);
+    if (directory != null) {
+      directory.files.remove(name);
+      directory.complete &= !name.equals(StoreLayout.MANIFEST);
+    }
+  }
+
+  private Directory directory(String id) {
+    return directories.computeIfAbsent(id, _ -> new Directory());
+  }
+
+  private static String directoryOf(String path) {
+    return path.substring(0, path.indexOf('/'));
+  }
+
+  private static String nameOf(String path) {
+    return path.substring(path.indexOf('/') + 1);
   }
 }

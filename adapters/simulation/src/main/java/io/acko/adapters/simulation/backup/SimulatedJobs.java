@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The Job controller and the kubelet for the Jobs of backups. A Job has one pod and no retry. */
 public final class SimulatedJobs {
@@ -110,18 +109,20 @@ public final class SimulatedJobs {
 
     PodRun(StoredObject pod) {
       this.pod = pod;
-      containers =
-          Stream.of("initContainers", "containers")
-              .flatMap(list -> pod.spec().list(list).maps().stream())
-              .toList();
+      containers = JobContainers.of(pod);
       scripts = new JobContainers(engine, aerospike, store, keys, pod);
     }
 
     void start(int container) {
-      proceed(container, scripts.start(containers.get(container)));
+      List<Runnable> actions = scripts.actions(containers.get(container));
+      if (JobContainers.decides(containers.get(container))) {
+        perform(container, actions);
+      } else {
+        proceed(container, actions);
+      }
     }
 
-    private void proceed(int container, List<JobContainers.Action> actions) {
+    private void proceed(int container, List<Runnable> actions) {
       report(
           container,
           "Running",
@@ -129,16 +130,16 @@ public final class SimulatedJobs {
       engine.after(ACTION_TIME, () -> live(pod).ifPresent(_ -> perform(container, actions)));
     }
 
-    private void perform(int container, List<JobContainers.Action> actions) {
-      Optional<String> failure = actions.getFirst().get();
-      if (failure.isPresent()) {
-        report(container, "Failed", terminated(1, failure.get()));
+    private void perform(int container, List<Runnable> actions) {
+      actions.getFirst().run();
+      if (scripts.hasFailed()) {
+        report(container, "Failed", terminated(1, scripts.message()));
       } else if (actions.size() > 1) {
         proceed(container, actions.subList(1, actions.size()));
       } else if (container + 1 < containers.size()) {
         start(container + 1);
       } else {
-        report(container, "Succeeded", terminated(0, scripts.result()));
+        report(container, "Succeeded", terminated(0, scripts.message()));
       }
     }
 

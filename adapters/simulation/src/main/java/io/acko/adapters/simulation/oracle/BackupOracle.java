@@ -3,54 +3,101 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.backup.SimulatedBackupStore;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that a record which was backed up stays in the store until a person gives it up, that no
- * restore picks a backup from after a loss by itself, and that a copied restore starts no Job. It
- * reads the records in the store, and never the lineage.
+ * Checks that a record which was backed up stays in the store until a person gives it up, that a
+ * restore without an ID picks no backup from after a loss or of another cluster, and that a copied
+ * restore starts no Job. It knows the records of each backup and what the workload did, and never
+ * reads a manifest.
  */
 public final class BackupOracle implements Oracle {
   private static final String NAMESPACE = "test";
 
+  /** The documented default of {@code retention.maxRecordDropPercent}. */
+  private static final int TOLERATED_DROP_PERCENT = 33;
+
   private final SimulatedBackupStore store;
+  private final InstantSource clock;
   private final OracleViolations violations;
 
-  /** The last backup that had each record. */
-  private final Map<String, String> backedUp = new TreeMap<>();
+  /** The keys of every backup that the cluster's Jobs have completed, also of the deleted ones. */
+  private final NavigableMap<String, Set<String>> backups = new TreeMap<>();
 
-  /** The records from before any loss, until a person confirms a backup. */
+  private final SortedSet<String> stored = new TreeSet<>();
+  private final Set<String> damaged = new TreeSet<>();
+  private final Set<String> planted = new TreeSet<>();
+
+  /** The first records, except those that the application or a confirmation has given up. */
   private final Set<String> original = new TreeSet<>();
 
-  /** For each record that the application has deleted, the newest backup at that time. */
-  private final Map<String, String> deletedAfter = new TreeMap<>();
+  /** When the application last deleted each record. */
+  private final Map<String, Instant> deletedAt = new TreeMap<>();
 
-  private final Set<String> seen = new TreeSet<>();
+  private final Map<String, PodStart> podStarts = new TreeMap<>();
   private final Set<String> copies = new TreeSet<>();
   private String confirmed = "";
+  private Instant restoredAt = Instant.MIN;
+
+  /** The store when a Job's pod started. The Job need not know of anything that happened later. */
+  private record PodStart(String newest, Set<String> damaged) {}
 
   public BackupOracle(
-      SimulatedBackupStore store, List<String> original, OracleViolations violations) {
+      SimulatedBackupStore store,
+      InstantSource clock,
+      List<String> original,
+      OracleViolations violations) {
     this.store = store;
+    this.clock = clock;
     this.original.addAll(original);
     this.violations = violations;
   }
 
+  /** Returns the backups of the cluster's Jobs that are in the store, oldest first. */
+  public List<String> stored() {
+    return List.copyOf(stored);
+  }
+
+  /** Returns whether retention is responsible for a directory, and not a person. */
+  public boolean isLeftToRetention(String id) {
+    return !damaged.contains(id) && !planted.contains(id);
+  }
+
   /** Gives up the records that only earlier backups have. */
   public void confirmed(String id) {
-    confirmed = id;
-    original.retainAll(store.keys(id, NAMESPACE));
+    if (id.compareTo(confirmed) > 0) {
+      confirmed = id;
+      original.retainAll(keys(id));
+    }
   }
 
   /** Records that the application has deleted a record. */
   public void deleted(String key) {
-    deletedAfter.put(key, store.directories().lastKey());
+    deletedAt.put(key, clock.instant());
+    original.remove(key);
+  }
+
+  /** Records that a backup has lost its manifest, or the meaning of it. */
+  public void damaged(String id) {
+    damaged.add(id);
+  }
+
+  /** Records a backup of another cluster or with a wrong date, which no Job may pick or delete. */
+  public void planted(String id) {
+    planted.add(id);
   }
 
   /** Records that a resource is the copy of one that has run. */
@@ -61,48 +108,122 @@ public final class BackupOracle implements Oracle {
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.JOB_POD)) {
-      checkStore();
+      checkStore(change.after());
     } else if (change.isOf(Kinds.JOB)
         && change.after().owner().map(Uid::text).filter(copies::contains).isPresent()) {
       violations.report(this, "a copied resource runs again: " + change.key());
     } else if (change.isOf(BackupKind.RESTORE.kind())) {
-      change
-          .after()
-          .body()
-          .text("status", "backup", "id")
-          .filter(store.complete()::contains)
-          .filter(id -> !store.keys(id, NAMESPACE).containsAll(original))
-          .ifPresent(
-              id -> violations.report(this, "a restore picked " + id + ", from after a loss"));
+      checkRestore(change);
     }
   }
 
-  private void checkStore() {
+  /** A pod's status changes after each of its actions, so this pod has made any deletion. */
+  private void checkStore(StoredObject pod) {
     List<String> complete = store.complete();
-    complete.stream().filter(seen::add).forEach(this::completed);
-    backedUp.entrySet().stream()
-        .filter(
-            one -> !complete.contains(one.getValue()) && one.getValue().compareTo(confirmed) >= 0)
-        .findFirst()
-        .ifPresent(
-            one ->
-                violations.report(
-                    this,
-                    "the last backup of " + one.getKey() + " was deleted: " + one.getValue()));
+    for (String id : complete) {
+      if (!planted.contains(id) && stored.add(id)) {
+        backups.put(id, Set.copyOf(store.keys(id, NAMESPACE)));
+      }
+    }
+    PodStart start =
+        podStarts.computeIfAbsent(
+            pod.uid().text(),
+            _ -> new PodStart(backups.isEmpty() ? "" : backups.lastKey(), Set.copyOf(damaged)));
+    List<String> deleted = stored.stream().filter(id -> !complete.contains(id)).toList();
+    stored.retainAll(complete);
+    deleted.forEach(id -> checkDeletion(id, start));
+    if (!complete.containsAll(planted)) {
+      violations.report(this, "a Job has deleted one of " + planted);
+    }
   }
 
-  /** A delete by the application is a loss only as part of a drop by over a third (ADR 0092). */
-  private void completed(String id) {
-    Set<String> keys = store.keys(id, NAMESPACE);
-    keys.forEach(key -> backedUp.put(key, id));
-    deletedAfter.forEach(
-        (key, before) -> {
-          String last = backedUp.getOrDefault(key, id);
-          boolean deletedSince = !last.equals(id) && last.compareTo(before) <= 0;
-          if (deletedSince && 3 * keys.size() >= 2 * store.keys(last, NAMESPACE).size()) {
-            backedUp.remove(key);
-            original.remove(key);
-          }
-        });
+  private void checkDeletion(String id, PodStart start) {
+    if (id.compareTo(confirmed) < 0) {
+      return;
+    }
+    if (isLastBeforeDrop(id)) {
+      violations.report(this, "the last backup before a drop in records was deleted: " + id);
+    }
+    List<String> newer =
+        stored.stream()
+            .filter(other -> other.compareTo(id) > 0 && !start.damaged().contains(other))
+            .toList();
+    // Small drops add up, so the backup to compare with is the newest, and not the next.
+    boolean tolerated =
+        newer.stream()
+            .anyMatch(other -> other.compareTo(start.newest()) >= 0 && !hasDropped(id, other));
+    keys(id).stream()
+        .filter(key -> newer.stream().noneMatch(other -> keys(other).contains(key)))
+        .filter(key -> !(tolerated && wasDeletedSince(key, id)))
+        .sorted()
+        .findFirst()
+        .ifPresent(
+            key -> violations.report(this, "the last backup of " + key + " was deleted: " + id));
+  }
+
+  private void checkRestore(StoreChange change) {
+    Optional<String> picked = picked(change.after());
+    if (picked.isPresent() && picked(change.before()).isEmpty()) {
+      objection(picked.get())
+          .ifPresent(why -> violations.report(this, "a restore picked " + picked.get() + ", " + why));
+    }
+    if (!isCompleted(change.after()) || isCompleted(change.before())) {
+      return;
+    }
+    if (picked.isPresent()) {
+      restoredAt = clock.instant();
+    } else if (!stored.isEmpty()) {
+      violations.report(this, "a restore found no backup among " + stored);
+    }
+  }
+
+  private Optional<String> objection(String id) {
+    if (planted.contains(id)) {
+      return Optional.of("of another cluster or with a wrong date");
+    }
+    if (!keys(id).containsAll(original)) {
+      return Optional.of("from after a loss");
+    }
+    return backups.headMap(id).keySet().stream()
+        .filter(earlier -> isLastBeforeDrop(earlier) && hasDropped(earlier, id))
+        .map(earlier -> "with far fewer records than " + earlier)
+        .findFirst();
+  }
+
+  /**
+   * Returns whether a backup was not itself part of a drop, the next one was, and no person has
+   * confirmed a later one or restored one since.
+   */
+  private boolean isLastBeforeDrop(String id) {
+    String next = backups.higherKey(id);
+    return next != null
+        && hasDropped(id, next)
+        && backups.headMap(id).keySet().stream().noneMatch(earlier -> hasDropped(earlier, id))
+        && id.compareTo(confirmed) >= 0
+        && restoredAt.isBefore(startOf(id));
+  }
+
+  private boolean hasDropped(String earlier, String later) {
+    return 100 * keys(later).size() < (100 - TOLERATED_DROP_PERCENT) * keys(earlier).size();
+  }
+
+  private boolean wasDeletedSince(String key, String id) {
+    return !deletedAt.getOrDefault(key, Instant.MIN).isBefore(startOf(id));
+  }
+
+  private Set<String> keys(String id) {
+    return backups.getOrDefault(id, Set.of());
+  }
+
+  private static Instant startOf(String id) {
+    return new BackupId(id).startedAt();
+  }
+
+  private static Optional<String> picked(StoredObject restore) {
+    return restore.body().text("status", "backup", "id");
+  }
+
+  private static boolean isCompleted(StoredObject restore) {
+    return restore.body().map("status").has("phase", "Completed");
   }
 }

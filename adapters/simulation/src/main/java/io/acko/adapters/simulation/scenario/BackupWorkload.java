@@ -27,6 +27,13 @@ import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Consumer;
+import io.acko.domain.backup.store.BackupOrigin;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,7 +41,8 @@ import java.util.stream.Stream;
 
 /**
  * A schedule with a short retention runs through disasters, restores and faults of the operator,
- * the API server and the store. At the end a person confirms the data, and retention must resume.
+ * the API server and the store. At the end the store must be within its limit again: by itself if
+ * nothing was lost, and otherwise after a person has confirmed the data.
  */
 final class BackupWorkload {
   private static final List<String> KEYS =
@@ -44,6 +52,7 @@ final class BackupWorkload {
   private static final List<String> ORIGINAL = KEYS.subList(10, 70);
 
   private static final Duration LENGTH = Duration.ofMinutes(4);
+  private static final Duration INTERVAL = Duration.ofMinutes(2);
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final JsonObject STORE = JsonObject.of("s3", JsonObject.of("bucket", "backups"));
   private static final ObjectKey SCHEDULE = key(BackupKind.SCHEDULE, "often");
@@ -59,6 +68,9 @@ final class BackupWorkload {
   private final int kept;
   private BackupProcess process;
   private int turns;
+  private int dips;
+  private boolean needsPerson;
+  private Instant end = Instant.MIN;
 
   private enum Action {
     CRASH_TWO_SERVERS,
@@ -72,8 +84,28 @@ final class BackupWorkload {
     RESTART_POD,
     KILL_OPERATOR,
     KILL_JOBS,
-    STORE_OUTAGE
+    STORE_OUTAGE,
+    DAMAGE_MANIFEST,
+    LOSE_MANIFEST,
+    APPEND_LINE_BREAK,
+    OTHER_CLUSTER,
+    FUTURE_DATE,
+    GRADUAL_LOSS,
+    DIP
   }
+
+  /** After any number of these, no backup needs a confirmation. */
+  private static final List<Action> HARMLESS =
+      List.of(
+          Action.COPY_RESOURCES,
+          Action.BACK_UP,
+          Action.KILL_OPERATOR,
+          Action.KILL_JOBS,
+          Action.STORE_OUTAGE,
+          Action.APPEND_LINE_BREAK,
+          Action.OTHER_CLUSTER,
+          Action.FUTURE_DATE,
+          Action.DIP);
 
   BackupWorkload(SimulationEnvironment env, InjectedBug bug, OracleViolations violations) {
     this.env = env;
@@ -82,7 +114,7 @@ final class BackupWorkload {
     this.random = engine.seed().stream("backups");
     this.bug = bug;
     this.violations = violations;
-    this.oracle = new BackupOracle(store, ORIGINAL, violations);
+    this.oracle = new BackupOracle(store, engine::now, ORIGINAL, violations);
     this.kept = env.faultScheduler().number("schedule", "kept", 1 + random.nextInt(2), 1);
     this.process = startProcess();
   }
@@ -93,9 +125,15 @@ final class BackupWorkload {
     if (env.faultScheduler().flag("api", "faults", random.happens(0.3))) {
       env.kubernetes().api().add(apiFaults);
     }
-    env.faultScheduler().plan("disasters", 2 + random.nextInt(6), this::drawn, this::execute);
-    engine.run(LENGTH.plusMinutes(2));
+    List<Action> actions = random.happens(0.25) ? HARMLESS : List.of(Action.values());
+    env.faultScheduler()
+        .plan("disasters", 2 + random.nextInt(6), () -> drawn(actions), this::execute);
+    engine.run(LENGTH.plus(INTERVAL));
+    if (end.isAfter(engine.now())) {
+      engine.run(Duration.between(engine.now(), end));
+    }
     apiFaults.stop();
+    findBackup();
     requireRetentionResumes();
     process.kill();
   }
@@ -125,26 +163,46 @@ final class BackupWorkload {
     engine.runUntil(() -> !store.complete().isEmpty(), TIMEOUT);
   }
 
+  /** Shows the oracle what a restore would pick before a person has looked at the store. */
+  private void findBackup() {
+    ObjectKey restore = key(BackupKind.RESTORE, "last");
+    create(restore, JsonObject.build().put("source", STORE));
+    engine.runUntil(
+        () -> status(restore).has("backup") || status(restore).has("phase", "Failed"),
+        needsPerson ? INTERVAL : TIMEOUT);
+    if (!needsPerson && !status(restore).has("backup")) {
+      violations.report(oracle, "a restore finds no backup, although nothing was lost: " + status(restore));
+    }
+  }
+
   private void requireRetentionResumes() {
     env.user().spec().override(JsonObject.EMPTY);
     env.user().edit(cluster -> cluster.with("spec", cluster.map("spec").without("bootstrap")));
-    String last = store.complete().getLast();
+    String last = oracle.stored().getLast();
+    // The last backup from before each dip waits for a confirmation.
+    int limit = needsPerson ? kept : kept + dips;
     for (int minute = 0; minute < TIMEOUT.toMinutes(); minute++) {
       deleteAll(BackupKind.RESTORE.kind());
-      confirm(store.complete().getLast());
-      engine.run(Duration.ofMinutes(1));
-      long stored =
-          store.directories().keySet().stream().filter(id -> id.contains(SCHEDULE.name())).count();
-      if (stored <= kept && !store.complete().getLast().equals(last)) {
+      if (needsPerson) {
+        confirm(oracle.stored().getLast());
+      }
+      if (engine.runUntil(
+          () -> !oracle.stored().getLast().equals(last) && directoriesOfSchedule() <= limit,
+          Duration.ofMinutes(1))) {
         return;
       }
     }
-    violations.report(
-        oracle, "backups and retention do not resume: " + store.directories().keySet());
+    violations.report(oracle, "backups and retention do not resume: " + store.directories());
   }
 
-  private FaultScheduler.PlannedAction drawn() {
-    Action action = Action.values()[random.nextInt(Action.values().length)];
+  private long directoriesOfSchedule() {
+    return store.directories().stream()
+        .filter(id -> id.contains(SCHEDULE.name()) && oracle.isLeftToRetention(id))
+        .count();
+  }
+
+  private FaultScheduler.PlannedAction drawn(List<Action> actions) {
+    Action action = actions.get(random.nextInt(actions.size()));
     return new FaultScheduler.PlannedAction(action.name(), random.between(Duration.ZERO, LENGTH));
   }
 
@@ -152,10 +210,13 @@ final class BackupWorkload {
     scheduled.markStarted();
     engine.addTrace("disasters", "runs", scheduled.name());
     write(KEYS.get(turns++));
-    switch (Action.valueOf(scheduled.name())) {
+    Action action = Action.valueOf(scheduled.name());
+    needsPerson |= !HARMLESS.contains(action);
+    switch (action) {
       case CRASH_TWO_SERVERS ->
           env.user().pods().stream().limit(2).forEach(pod -> env.kubernetes().crash(pod.key()));
-      case DELETE_RECORDS -> connection().ifPresent(this::deleteRecords);
+      // All records, a half or a fifth, so that only some drops are sharp.
+      case DELETE_RECORDS -> deleteEvery(List.of(1, 2, 5).get(turns % 3));
       case RECREATE_CLUSTER -> {
         env.user().deleteCluster();
         applyWhenGone();
@@ -182,6 +243,15 @@ final class BackupWorkload {
         process = startProcess();
       }
       case KILL_JOBS -> deleteAll(Kinds.JOB_POD);
+      case DAMAGE_MANIFEST ->
+          damage(id -> store.editManifest(id, text -> text.replace("\"records\":", "\"records\":1")));
+      case LOSE_MANIFEST -> damage(store::loseManifest);
+      case APPEND_LINE_BREAK ->
+          store.complete().forEach(id -> store.editManifest(id, text -> text + "\n"));
+      case OTHER_CLUSTER -> addBackupOfOtherCluster();
+      case FUTURE_DATE -> store.copy(oracle.stored().getFirst(), plant(Duration.ofDays(365)).text());
+      case GRADUAL_LOSS -> loseGradually();
+      case DIP -> dip();
       case STORE_OUTAGE -> {
         store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
         engine.after(Duration.ofSeconds(40), () -> store.setOutage(Optional.empty()));
@@ -189,13 +259,74 @@ final class BackupWorkload {
     }
   }
 
-  /** Deletes all records, a half or a fifth, so that only some drops are sharp. */
-  private void deleteRecords(DataPath path) {
-    int step = List.of(1, 2, 5).get(turns % 3);
-    for (int i = 0; i < KEYS.size(); i += step) {
-      path.delete("", KEYS.get(i));
-      oracle.deleted(KEYS.get(i));
+  /** Deletes every n-th of the present records, and returns their keys. */
+  private List<String> deleteEvery(int step) {
+    Optional<DataPath> path = connection();
+    if (path.isEmpty()) {
+      return List.of();
     }
+    List<String> present =
+        KEYS.stream().filter(key -> path.get().read(key) instanceof DataPath.Read.Found).toList();
+    List<String> deleted =
+        IntStream.iterate(0, i -> i < present.size(), i -> i + step).mapToObj(present::get).toList();
+    for (String key : deleted) {
+      path.get().delete("", key);
+      oracle.deleted(key);
+    }
+    return deleted;
+  }
+
+  /** Each backup has a quarter fewer records than the previous one, which alone is tolerated. */
+  private void loseGradually() {
+    for (int step = 0; step < 3; step++) {
+      engine.after(INTERVAL.multipliedBy(step), () -> deleteEvery(4));
+    }
+    extendRun();
+  }
+
+  /** The application deletes all records or a half, and loads them again after a backup. */
+  private void dip() {
+    List<String> deleted = deleteEvery(1 + turns % 2);
+    engine.after(INTERVAL.plusSeconds(30), () -> deleted.forEach(this::write));
+    dips++;
+    extendRun();
+  }
+
+  /** Leaves time for the backups and the retention that follow, before a person confirms. */
+  private void extendRun() {
+    end = engine.now().plus(INTERVAL.multipliedBy(4));
+  }
+
+  /** Applies a fault to the newest backup or to the oldest. */
+  private void damage(Consumer<String> fault) {
+    String id = turns % 2 == 0 ? oracle.stored().getLast() : oracle.stored().getFirst();
+    fault.accept(id);
+    oracle.damaged(id);
+  }
+
+  /** Its schedule has the same name, and every second such backup is damaged. */
+  private void addBackupOfOtherCluster() {
+    BackupId id = plant(Duration.ZERO);
+    store.add(
+        id,
+        new ClusterKey(SCHEDULE.namespace(), "other"),
+        SCHEDULE.name(),
+        new BackupOrigin(new Uid("other"), Instant.EPOCH, /* maxDropPercent= */ 0, List.of()),
+        Map.of("test", KEYS));
+    if (turns % 2 == 0) {
+      store.editManifest(id.text(), text -> text.substring(0, text.length() / 2));
+    }
+  }
+
+  /** Returns the ID for a backup that is not one of the cluster's Jobs. */
+  private BackupId plant(Duration ahead) {
+    String id = BackupId.prefix(engine.now().plus(ahead), SCHEDULE.name()) + "-planted" + turns;
+    oracle.planted(id);
+    return new BackupId(id);
+  }
+
+  private JsonObject status(ObjectKey key) {
+    return objects.get(key).map(one -> one.body().map("status")).orElse(JsonObject.EMPTY);
   }
 
   /** Replaces a resource with a copy that has no status, as a restore by Velero does. */

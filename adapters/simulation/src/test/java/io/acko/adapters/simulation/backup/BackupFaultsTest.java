@@ -178,7 +178,7 @@ class BackupFaultsTest {
     if (workload == Workload.RESTORE) {
       fixture.deleteRecords();
     } else {
-      fixture.store.directories().clear();
+      fixture.store.directories().forEach(fixture.store::remove);
     }
   }
 
@@ -230,7 +230,7 @@ class BackupFaultsTest {
 
   private static void applyRetention(BackupFixture fixture) {
     List<String> old = List.of("20200101T000000Z-hourly-1", "20200102T000000Z-hourly-2");
-    old.forEach(id -> fixture.addBackup(id, "owner.default.hourly"));
+    old.forEach(id -> fixture.addBackup(id, "hourly"));
     ObjectKey schedule = fixture.schedule();
     int minute =
         fixture.cluster.env().engine().now().plusSeconds(61).atZone(ZoneOffset.UTC).getMinute();
@@ -239,7 +239,7 @@ class BackupFaultsTest {
     fixture.require(
         !fixture.store.complete().getLast().equals(old.getLast()),
         "a backup was deleted before a newer one");
-    fixture.cluster.await(() -> !fixture.store.directories().containsKey(old.getFirst()));
+    fixture.cluster.await(() -> !fixture.store.directories().contains(old.getFirst()));
     fixture.cluster.await(() -> fixture.status(schedule, "activeJob").isEmpty());
     fixture.require(fixture.store.complete().size() == 2, "the store does not have two backups");
     fixture.require(

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import io.acko.domain.backup.store.BackupOrigin;
+import io.acko.domain.spec.BackupId;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -94,19 +94,23 @@ final class BackupFixture {
   /** Returns an empty cluster that loses records in a restart, and a store with a backup. */
   static BackupFixture withBackup(WhiteBoxCluster cluster, UnaryOperator<JobRepository> bug) {
     BackupFixture fixture = new BackupFixture(cluster, bug, false);
-    fixture.addBackup("20200101T000000Z-old-1", "owner.none");
+    fixture.addBackup("20200101T000000Z-old-1", "none");
     return fixture;
   }
 
-  void addBackup(String id, String owner) {
-    SortedMap<String, String> records = new TreeMap<>();
-    KEYS.forEach(key -> records.put(key, key));
-    store
-        .directories()
-        .put(
-            id,
-            new SimulatedBackupStore.Directory(
-                owner, new TreeMap<>(Map.of(NAMESPACE, records)), true));
+  void addBackup(String id, String schedule) {
+    addBackup(id, schedule, Map.of(NAMESPACE, KEYS));
+  }
+
+  /** Adds a backup that the present cluster continues. */
+  void addBackup(String id, String schedule, Map<String, List<String>> keys) {
+    BackupOrigin origin =
+        new BackupOrigin(
+            env.user().cluster().orElseThrow().uid(),
+            cluster.status().milestones().noLossSince().orElseThrow(),
+            /* maxDropPercent= */ 0,
+            List.of());
+    store.add(new BackupId(id), SimulationEnvironment.CLUSTER, schedule, origin, keys);
   }
 
   private BackupProcess startProcess() {
@@ -260,11 +264,8 @@ final class BackupFixture {
 
   /** Checks that every backup with a manifest has every record. */
   void checkStore() {
-    for (SimulatedBackupStore.Directory directory : store.directories().values()) {
-      int records = directory.records().values().stream().mapToInt(Map::size).sum();
-      require(
-          !directory.complete() || records == KEYS.size(),
-          "a backup with a manifest lacks records");
+    for (String id : store.complete()) {
+      require(store.keys(id, NAMESPACE).containsAll(KEYS), "a backup with a manifest lacks records");
     }
   }
 

@@ -18,7 +18,8 @@ import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -198,7 +199,7 @@ class BackupScenarioTest {
   @Tag("full")
   void restoreFailsIfTheClusterLacksANamespace() {
     BackupFixture fixture = withBackup();
-    fixture.store.directories().get(OLD).records().put("other", new TreeMap<>());
+    fixture.addBackup(OLD, "none", Map.of("test", BackupFixture.KEYS, "other", List.of("key")));
 
     fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotFound");
     assertThat(fixture.read("key-2")).isEmpty();
@@ -208,6 +209,7 @@ class BackupScenarioTest {
   void restoreFailsIfTheBackupDoesNotFit() {
     BackupFixture fixture = withBackup();
     fixture.store.setRecordBytes(1L << 30);
+    fixture.addBackup(OLD, "none");
 
     fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceTooSmall");
     assertThat(fixture.read("key-2")).isEmpty();
@@ -245,7 +247,7 @@ class BackupScenarioTest {
 
     ObjectKey restore = fixture.restoreNewest("one");
     fixture.await(restore, BackupPhase.RUNNING);
-    fixture.store.directories().pollLastEntry();
+    fixture.store.remove(OLD);
     fixture.await(restore, BackupPhase.FAILED);
     assertThat(fixture.status(restore, "clusterUID")).isEmpty();
 
@@ -286,7 +288,7 @@ class BackupScenarioTest {
   @Tag("full")
   void scheduleKeepsItsNewestBackupsAndNoOthers() {
     BackupFixture fixture = withRecords();
-    fixture.addBackup(OLD, "owner.default.another");
+    fixture.addBackup(OLD, "another");
     ObjectKey schedule = fixture.schedule();
     cluster.advance(Duration.ofMinutes(4 * 60 + 30));
 
@@ -329,7 +331,7 @@ class BackupScenarioTest {
     IntStream.rangeClosed(1, 3)
         .forEach(
             day ->
-                fixture.addBackup("2020010" + day + "T000000Z-hourly-1", "owner.default.hourly"));
+                fixture.addBackup("2020010" + day + "T000000Z-hourly-1", "hourly"));
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     ObjectKey schedule = fixture.schedule();
     cluster.advance(HOURS.plusMinutes(10));
@@ -344,7 +346,7 @@ class BackupScenarioTest {
   @Tag("full")
   void retentionKeepsABackupThatARestoreStillNeeds() {
     BackupFixture fixture = withRecords();
-    fixture.addBackup(OLD, "owner.default.hourly");
+    fixture.addBackup(OLD, "hourly");
     fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotEmpty");
     fixture.schedule();
     cluster.advance(HOURS.plusMinutes(10));
@@ -495,7 +497,7 @@ class BackupScenarioTest {
   @Tag("full")
   void restoreIsRepeatedIfANodeRestartsAlthoughTheCountMatches() {
     BackupFixture fixture = withRecords();
-    fixture.addBackup(OLD, "owner.none");
+    fixture.addBackup(OLD, "none");
     ObjectKey restore =
         fixture.create(
             BackupKind.RESTORE,
@@ -516,7 +518,7 @@ class BackupScenarioTest {
   @Tag("full")
   void emptyBackupsDisplaceNoOtherBackup() {
     BackupFixture fixture = withBackup();
-    fixture.addBackup(OLD, "owner.default.hourly");
+    fixture.addBackup(OLD, "hourly");
     fixture.schedule();
     cluster.advance(Duration.ofMinutes(130));
     assertThat(fixture.store.complete()).hasSize(3);
