@@ -70,6 +70,12 @@ class CoreDependsOnNothingTest {
               + "|java\\.lang\\.Long\\.getLong"
               + "|java\\.lang\\.Boolean\\.getBoolean");
 
+  /** The only class that may read a stream: the scripts in the domain's jar are constants. */
+  private static final String SCRIPT_LOADER = "io.acko.domain.manifest.ShellScript";
+
+  private static final Set<String> SCRIPT_LOADER_TYPES =
+      Set.of("java.io.InputStream", "java.io.IOException", "java.io.UncheckedIOException");
+
   static ArchRule domainNeedsJavaBaseOnly(Layout layout) {
     return classes()
         .that()
@@ -125,6 +131,10 @@ class CoreDependsOnNothingTest {
 
   private static boolean isImpure(Dependency dependency) {
     JavaClass target = dependency.getTargetClass().getBaseComponentType();
+    if (dependency.getOriginClass().getName().equals(SCRIPT_LOADER)
+        && SCRIPT_LOADER_TYPES.contains(target.getName())) {
+      return false;
+    }
     return IMPURE_PACKAGE.matcher(target.getPackageName()).matches()
         || IMPURE_TYPES.contains(target.getName());
   }
