@@ -119,6 +119,8 @@ jobs:
           name: jars
           path: target/jars
       - name: Build and run the archive
+        env:
+          IMAGE_REPOSITORY: ghcr.io/${{ github.repository }}
         run: .ci/cli-archive target/jars/acko-*.tar.gz target/assets
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

@@ -300,6 +300,9 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: aerospike-ce-kubernetes-operator
+      annotations:
+        # ACKO_JOB_IMAGE reads it from here, where kustomize can replace it with the image.
+        acko.io/job-image: "acko:0.1.0"
     spec:
       serviceAccountName: aerospike-ce-kubernetes-operator
       terminationGracePeriodSeconds: 35
@@ -320,6 +323,10 @@ spec:
           imagePullPolicy: IfNotPresent
           args: [run]
           env:
+            - name: ACKO_JOB_IMAGE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['acko.io/job-image']
             - name: ACKO_LEASE_NAMESPACE
               value: "acko-system"
             - name: ACKO_WEBHOOK_NAME

@@ -4,3 +4,5 @@ kind: Kustomization
 resources:
   - namespace.yaml
   - acko.yaml
+configurations:
+  - job-image.yaml

@@ -38,8 +38,10 @@ spec:
         {{- with merge dict (default dict .Values.podLabels) (default dict .Values.commonLabels) }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-      {{- with .Values.podAnnotations }}
       annotations:
+        # ACKO_JOB_IMAGE reads it from here, where kustomize can replace it with the image.
+        acko.io/job-image: {{ include "acko.image" . | quote }}
+      {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
@@ -89,6 +91,10 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [run]
           env:
+            - name: ACKO_JOB_IMAGE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['acko.io/job-image']
             - name: ACKO_LEASE_NAMESPACE
               value: {{ .Release.Namespace | quote }}
             - name: ACKO_WEBHOOK_NAME

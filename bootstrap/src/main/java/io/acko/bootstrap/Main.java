@@ -11,6 +11,7 @@ import io.acko.bootstrap.lifecycle.SystemTimeSource;
 import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.domain.api.PublicApi;
+import io.acko.domain.backup.job.JobStep;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,6 +73,10 @@ public final class Main implements Callable<Integer> {
    * @return the exit code
    */
   public static int run(String[] args, Module... overrides) {
+    // Every backup waits for this twice, so it uses neither picocli nor Guice.
+    if (args.length == 2 && args[0].equals(JobStep.COMMAND)) {
+      return JobStepCommand.run(args[1], System.getenv(), new SystemTimeSource().now(), System.err);
+    }
     boolean startsOperator = args.length > 0 && args[0].equals("run");
     RunCommand run = new RunCommand(List.of(overrides));
     // Building the other commands would slow the operator's startup.

@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param namespaces the namespaces to watch; empty for all
  * @param selector selects the clusters to manage
+ * @param jobImage the operator's own image; empty for the one that a build from source makes
  * @param telemetryPort 0 disables the endpoint
  * @param statusPagePort 0 disables the page
  */
@@ -23,6 +24,7 @@ public record OperatorSettings(
     Optional<Path> kubeconfig,
     List<String> namespaces,
     ManagedClusterSelector selector,
+    Optional<String> jobImage,
     LeaseConfig lease,
     Duration requestTimeout,
     int requestsInFlight,
@@ -101,6 +103,7 @@ public record OperatorSettings(
         reader.file(Setting.KUBECONFIG),
         reader.namespaces(Setting.NAMESPACE),
         reader.selector(Setting.SELECTOR),
+        reader.text(Setting.JOB_IMAGE),
         lease(reader),
         reader.duration(Setting.REQUEST_TIMEOUT),
         reader.number(Setting.REQUESTS_IN_FLIGHT, 1, MAX_IN_FLIGHT),

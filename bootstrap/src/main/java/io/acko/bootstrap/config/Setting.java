@@ -11,6 +11,10 @@ public enum Setting {
       "", "FILE", "kubeconfig file (default: the same as kubectl, then the pod's service account)"),
   NAMESPACE("", "NAME[,NAME…]", "namespaces to watch (default: all)"),
   SELECTOR("", "LABELS", "label selector for the clusters to manage (default: all)"),
+  JOB_IMAGE(
+      "",
+      "IMAGE",
+      "the operator's own image, which backup and restore Jobs also run (default: that of this version)"),
   LEASE_NAMESPACE(
       "acko-system",
       "NAME",

@@ -46,6 +46,7 @@ import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.lifecycle.ProcessHealth;
 import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.backup.BackupPlanner;
+import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
@@ -170,7 +171,7 @@ public final class OperatorModule extends AbstractModule {
       LeaderStatus leadership,
       TimeSource time) {
     return new ReconcileBackup(
-        new BackupPlanner(settings.breaker()),
+        new BackupPlanner(settings.breaker(), settings.jobImage().orElse(BackupJob.localImage(VERSION))),
         resources,
         jobs,
         new TemplateResolvingObserver(clusters, templates, time),

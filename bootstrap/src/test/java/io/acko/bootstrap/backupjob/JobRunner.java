@@ -2,7 +2,9 @@ package io.acko.bootstrap.backupjob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.bootstrap.JobStepCommand;
 import io.acko.domain.backup.job.BackupJob;
+import java.io.PrintStream;
 import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobResults;
@@ -22,7 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * Runs the containers of a Job as local processes, with BusyBox as in the images. Directories
- * replace the volumes.
+ * replace the volumes. The operator's image is a method call, which saves the start of a JVM.
  */
 final class JobRunner {
   private static final int MAX_TERMINATION_MESSAGE = 4096;
@@ -100,12 +102,7 @@ final class JobRunner {
     }
     Path report = Files.createFile(directory.resolve(name + ".report"));
     Path log = directory.resolve(name + ".log");
-    List<String> command = new ArrayList<>(container.list("command").texts());
-    command.addFirst("env"); // Finds the shell on the container's PATH.
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-    Map<String, String> env = builder.environment();
-    env.clear();
+    Map<String, String> env = new HashMap<>();
     env.put("PATH", programs() + ":" + System.getenv("PATH"));
     for (JsonObject variable : container.list("env").maps()) {
       env.put(
@@ -120,7 +117,7 @@ final class JobRunner {
     env.put("SCRATCH", directory.resolve("scratch").toString());
     env.put("REPORT", report.toString());
     env.putAll(variables);
-    int exitCode = builder.start().waitFor();
+    int exitCode = container.has("command") ? script(container, env, log) : step(container, env, log);
     assertThat(Files.size(report)).isLessThanOrEqualTo(MAX_TERMINATION_MESSAGE);
     assertThat(exitCode == 0 || Files.size(report) > 0)
         .as("%s failed without a reason: %s", name, Files.readString(log))
@@ -129,6 +126,23 @@ final class JobRunner {
         .put("exitCode", exitCode)
         .put("message", Files.readString(report))
         .build();
+  }
+
+  private static int script(JsonObject container, Map<String, String> env, Path log)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(container.list("command").texts());
+    command.addFirst("env"); // Finds the shell on the container's PATH.
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().clear();
+    builder.environment().putAll(env);
+    return builder.start().waitFor();
+  }
+
+  private static int step(JsonObject container, Map<String, String> env, Path log) throws IOException {
+    try (PrintStream out = new PrintStream(Files.newOutputStream(log))) {
+      return JobStepCommand.run(container.list("args").texts().getLast(), env, Instant.now(), out);
+    }
   }
 
   /** Like the kubelet, replaces references to earlier variables. */

@@ -269,6 +269,7 @@ class ChartTest {
     RenderedChart.run("../.ci/package-chart", out.toString(), "host:5000/acko@" + DIGEST, "Me/db");
 
     assertThat(image(chart, "image.tag=")).isEqualTo(image + DIGEST);
+    assertThat(DeployedSettings.environment(install)).containsEntry("ACKO_JOB_IMAGE", image + DIGEST);
     assertThat(image(chart, "image.digest=" + other)).isEqualTo(image + other);
     assertThat(image(chart, "image.tag=mine")).isEqualTo("host:5000/acko:mine");
     assertThat(RenderedChart.run("helm", "show", "all", chart))
@@ -349,6 +350,7 @@ class ChartTest {
                 Setting.KUBECONFIG,
                 Setting.NAMESPACE,
                 Setting.SELECTOR,
+                Setting.JOB_IMAGE,
                 Setting.LEASE_NAMESPACE,
                 Setting.LEASE_NAME,
                 Setting.WEBHOOK,

@@ -40,6 +40,15 @@ public final class DeployedSettings {
 
   static Map<String, String> environment(List<HasMetadata> objects) {
     return container(objects).getEnv().stream()
-        .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
+        .collect(Collectors.toMap(EnvVar::getName, variable -> value(variable, objects)));
+  }
+
+  /** Resolves a reference to an annotation of the pod, as the kubelet does. */
+  private static String value(EnvVar variable, List<HasMetadata> objects) {
+    if (variable.getValueFrom() == null) {
+      return variable.getValue();
+    }
+    String annotation = variable.getValueFrom().getFieldRef().getFieldPath().split("'", -1)[1];
+    return deployment(objects).getSpec().getTemplate().getMetadata().getAnnotations().get(annotation);
   }
 }

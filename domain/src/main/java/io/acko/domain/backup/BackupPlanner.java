@@ -19,8 +19,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Plans the reconcile of a backup, restore or schedule. It is a pure function. */
-public record BackupPlanner(CircuitBreakerConfig config) {
+/**
+ * Plans the reconcile of a backup, restore or schedule. It is a pure function.
+ *
+ * @param operatorImage the operator's own image, which the Jobs also run
+ */
+public record BackupPlanner(CircuitBreakerConfig config, String operatorImage) {
 
   /** How long after its completion a resource is still checked for a Job that was not deleted. */
   private static final Duration CLEANUP_PERIOD = Duration.ofHours(1);
@@ -55,7 +59,7 @@ public record BackupPlanner(CircuitBreakerConfig config) {
 
   /** Returns the writes and the time of the next reconcile. */
   public BackupPlan plan(BackupObservation observed) {
-    JobAttemptPolicy job = new JobAttemptPolicy(observed, config);
+    JobAttemptPolicy job = new JobAttemptPolicy(observed, config, operatorImage);
     return switch (observed.resource()) {
       case BackupResource.Backup backup -> new BackupPolicy(backup, observed, job).plan();
       case BackupResource.Restore restore -> new RestorePolicy(restore, observed, job).plan();

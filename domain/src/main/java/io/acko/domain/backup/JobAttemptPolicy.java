@@ -73,14 +73,16 @@ final class JobAttemptPolicy {
 
   private final BackupObservation observed;
   private final CircuitBreakerConfig config;
+  private final String operatorImage;
   private final BackupMetadata owner;
   private final String name;
   private final JobAttempts stored;
   private final CircuitBreakerDecision permit;
 
-  JobAttemptPolicy(BackupObservation observed, CircuitBreakerConfig config) {
+  JobAttemptPolicy(BackupObservation observed, CircuitBreakerConfig config, String operatorImage) {
     this.observed = observed;
     this.config = config;
+    this.operatorImage = operatorImage;
     this.owner = observed.resource().metadata();
     this.name = BackupPlanner.jobName(owner);
     this.stored = observed.resource().attempts();
@@ -199,8 +201,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns whether the main container of the active attempt is known never to have started: its
-   * Job was refused, an init container failed, or the pod cannot start.
+   * Returns whether the active attempt is known to have restored no record: its Job was refused, an
+   * earlier container failed, or the pod cannot start.
    */
   boolean hasNotStarted() {
     Optional<Failure> rejection = observed.rejectionOf(BackupWrite.CreateJob.class);
@@ -271,6 +273,7 @@ final class JobAttemptPolicy {
                     new BackupJob.Owner(owner.key().kind().kind(), owner.name(), owner.uid()),
                     destination,
                     settings.beside(observed.cluster().orElseThrow().resource().spec()),
+ operatorImage,
                     observed.cluster().filter(one -> one.kubernetes().openShift()).isPresent(),
                     task))
             .overlaidBy(

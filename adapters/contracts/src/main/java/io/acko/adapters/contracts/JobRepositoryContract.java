@@ -39,7 +39,7 @@ public abstract class JobRepositoryContract {
                     NAME,
                     owner(),
                     new BackupDestination.Pvc("backups", ""),
-                    BackupJobSettings.DEFAULT,
+                    BackupJobSettings.DEFAULT, "acko",
                     false,
                     new JobTask.Find(Optional.empty()))));
   }

@@ -50,7 +50,7 @@ public final class InfoFields {
   public record Field(String key, String value) {}
 
   /** Parses {@code key=value} pairs that are separated by {@code separator}. */
-  static Reading<InfoFields> read(String text, char separator) {
+  public static Reading<InfoFields> read(String text, char separator) {
     int[] offsets = new int[3 * (16 + text.length() / ESTIMATED_FIELD_LENGTH)];
     int count = 0;
     for (int from = 0; from < text.length(); from = offsets[count - 1] + 1) {

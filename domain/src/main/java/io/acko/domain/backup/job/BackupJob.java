@@ -9,6 +9,7 @@ import io.acko.domain.spec.Uid;
  * Everything from which {@link JobManifest} builds a Job.
  *
  * @param name the name of the Job; at most 63 characters
+ * @param operatorImage the image of the containers that decide
  * @param openShift whether admission assigns the user and group IDs
  */
 public record BackupJob(
@@ -17,11 +18,17 @@ public record BackupJob(
     Owner owner,
     BackupDestination destination,
     BackupJobSettings settings,
+    String operatorImage,
     boolean openShift,
     JobTask task) {
 
   /** Label of a Job and its pod: the UID of the owner. */
   public static final String OWNER_UID_LABEL = "acko.io/owner-uid";
+
+  /** Returns the name that a build from source gives the operator's image. */
+  public static String localImage(String version) {
+    return "acko:" + version;
+  }
 
   /** The {@code acko.io/v1alpha1} resource that controls the Job. The CLI has an empty kind. */
   public record Owner(String kind, String name, Uid uid) {}

@@ -14,6 +14,7 @@ import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.ManifestFragments;
+import io.acko.domain.manifest.ShellScript;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
@@ -34,10 +35,24 @@ import java.util.stream.Stream;
  * never retries: each attempt is a new Job (ADR 0082).
  */
 public final class JobManifest {
+  /** The only container that writes records. */
+  static final String RESTORE_CONTAINER = "restore";
+
   private static final String SCRATCH = "scratch";
   private static final String BACKUPS = "backups";
   private static final String CA = "store-ca";
-  private static final String DEFAULT_REGION = "us-east-1";
+
+  private static final String RUN = script("run.sh");
+  private static final String STORE = RUN + script("rclone.sh");
+  private static final String INFO = RUN + script("info.sh");
+  private static final String ABSCTL = RUN + script("absctl.sh");
+  private static final String READ_STORE =
+      STORE + ShellScript.load(JobManifest.class, "read-store.sh").render(Map.of("ID_PATTERN", BackupId.PATTERN));
+  private static final String CHANGE_STORE = STORE + script("change-store.sh");
+  private static final String CHECK_CLUSTER = INFO + script("check-cluster.sh");
+  private static final String CREATE_INDEXES = INFO + script("create-indexes.sh");
+  private static final String BACK_UP = ABSCTL + script("back-up.sh");
+  private static final String RESTORE = ABSCTL + script("restore.sh");
 
   /** An unreachable store fails the attempt within minutes; the operator retries with backoff. */
   private static final Map<String, String> RCLONE_OPTIONS =
@@ -47,6 +62,9 @@ public final class JobManifest {
           "RCLONE_TIMEOUT", "60s",
           "RCLONE_LOW_LEVEL_RETRIES", "3",
           "RCLONE_RETRIES", "1");
+
+  /** What a container may do in the store. With {@code NONE} it gets no credentials. */
+  private enum Access { NONE, READ, WRITE }
 
   private final BackupJob job;
   private final BackupJobSettings settings;
@@ -149,126 +167,102 @@ public final class JobManifest {
     return switch (job.task()) {
       case JobTask.Backup backup -> backup(backup);
       case JobTask.Find(Optional<BackupId> id) ->
-          List.of(rclone("find-backup", JobScripts.FIND, Map.of("BACKUP_ID", text(id))));
+          List.of(
+              read("read-store", id, id.isEmpty() ? "listing manifests endpoint plain" : "listing manifests endpoint"),
+              decide(JobStep.FIND_BACKUP));
       case JobTask.Restore restore -> restore(restore);
-      case JobTask.ListBackups(String schedule, var confirm) ->
-          List.of(
-              rclone(
-                  "list-backups",
-                  JobScripts.LIST,
-                  Map.of("OWNER_FILE", ownerFile(schedule), "CONFIRM", text(confirm))));
-      case JobTask.Describe(var before, var confirm) ->
-          List.of(
-              rclone(
-                  "describe-backups",
-                  JobScripts.DESCRIBE,
-                  Map.of(
-                      "BEFORE",
-                      before.map(BackupId::text).orElse("end"),
-                      "CONFIRM",
-                      text(confirm))));
-      case JobTask.Delete(String schedule, List<BackupId> ids) ->
-          List.of(
-              rclone(
-                  "delete-backups",
-                  JobScripts.DELETE,
-                  Map.of(
-                      "OWNER_FILE", ownerFile(schedule),
-                      "BACKUP_IDS",
-                          ids.stream().map(BackupId::text).collect(Collectors.joining(" ")))));
+      case JobTask.ListBackups list -> onHistory(JobStep.LIST_BACKUPS, list.confirm().isPresent());
+      case JobTask.Describe describe -> onHistory(JobStep.LIST_BACKUPS, describe.confirm().isPresent());
+      case JobTask.Delete _ -> onHistory(JobStep.PLAN_DELETION, true);
     };
   }
 
+  /**
+   * The first listing finds wrong credentials before the scan starts. It comes before any write,
+   * because some stores create a missing bucket on the first one.
+   */
   private List<JsonObject> backup(JobTask.Backup backup) {
-    JsonObject source =
-        JsonObject.build()
-            .put("namespace", job.cluster().namespace())
-            .put("backupName", backup.backupName())
-            .putText("scheduleName", backup.scheduleName())
-            .put("startTime", backup.startedAt().toString())
-            .put("clusterName", job.cluster().name())
-            .put("clusterKey", backup.servers().clusterKey())
-            .put("clusterSpec", withoutEnvValues("", backup.clusterSpec()))
-            .build();
     Map<String, String> input = input(backup.servers(), backup.namespaces());
-    input.put("ID_PREFIX", BackupId.prefix(backup.startedAt(), backup.backupName()));
-    input.put("OWNER_FILE", ownerFile(backup.scheduleName().orElse(job.owner().uid().text())));
-
-    JobTask.Lineage lineage = backup.lineage();
-    Optional<BackupStatus> restore = lineage.restore();
-    Map<String, String> manifest = new TreeMap<>();
-    manifest.put("SOURCE", JsonPrinter.print(source));
-    manifest.put("CLUSTER_UID", lineage.clusterUid().text());
-    manifest.put("NO_LOSS_SINCE", lineage.noLossSince().toString());
-    manifest.put("CACHES", String.join(" ", lineage.caches()));
-    manifest.put("RESTORED_ID", text(restore.flatMap(BackupStatus::backup).map(BackupSummary::id)));
-    manifest.put(
-        "RESTORED_AT",
-        restore.flatMap(BackupStatus::startTime).map(time -> BackupId.prefix(time, "")).orElse(""));
     return List.of(
-        rclone("check-store", JobScripts.PREPARE, input),
-        absctl("back-up", JobScripts.BACK_UP, input),
-        server("check-cluster", JobScripts.CHECK_CLUSTER, input, backup.servers()),
-        rclone("write-manifest", JobScripts.WRITE_MANIFEST, manifest));
+        read("read-store", Optional.empty(), "listing"),
+        decide(JobStep.PLAN_BACKUP),
+        change("prepare-store"),
+        absctl("back-up", BACK_UP, input, Access.WRITE),
+        server("check-cluster", CHECK_CLUSTER, input, backup.servers()),
+        read("read-backup", Optional.empty(), "checksums listing manifests"),
+        decide(JobStep.JUDGE_BACKUP),
+        change("write-manifest"));
   }
 
   private List<JsonObject> restore(JobTask.Restore restore) {
     Map<String, String> input = input(restore.servers(), restore.namespaces());
-    input.put("BACKUP_ID", restore.backup().text());
-    input.put("SETS", String.join(",", restore.sets()));
-    input.put("EXISTING_RECORDS", restore.existingRecords().text());
+    boolean plain = restore.backup().equals(BackupId.PLAIN);
     return List.of(
-        rclone("verify-checksums", JobScripts.VERIFY, input),
-        server("prepare-cluster", JobScripts.PREPARE_CLUSTER, input, restore.servers()),
-        absctl("restore", JobScripts.RESTORE, input));
+        read("read-backup", Optional.of(restore.backup()), plain ? "plain" : "listing manifests endpoint checksums"),
+        server("check-cluster", CHECK_CLUSTER, input, restore.servers()),
+        decide(JobStep.PLAN_RESTORE),
+        server("create-indexes", CREATE_INDEXES, input, restore.servers()),
+        absctl(RESTORE_CONTAINER, RESTORE, input, Access.READ),
+        decide(JobStep.JUDGE_RESTORE));
+  }
+
+  private List<JsonObject> onHistory(JobStep step, boolean changesStore) {
+    JsonObject read = read("read-store", Optional.empty(), "listing manifests");
+    return changesStore
+        ? List.of(read, decide(step), change("change-store"))
+        : List.of(read, decide(step));
   }
 
   private static Map<String, String> input(JobTask.Servers servers, List<String> namespaces) {
-    return new TreeMap<>(
-        Map.of(
-            "NODES",
-            addresses(servers.nodes()),
-            "CLUSTER_KEY",
-            servers.clusterKey(),
-            "NAMESPACES",
-            String.join(" ", namespaces)));
+    return Map.of(
+        "NODES",
+        addresses(servers.nodes()),
+        "CLUSTER_KEY",
+        servers.clusterKey(),
+        "NAMESPACES",
+        String.join(" ", namespaces));
   }
 
-  /** A variable can hold a password, and more people may read the store than the spec. */
-  private static JsonValue withoutEnvValues(String field, JsonValue value) {
-    if (value instanceof JsonArray list) {
-      return JsonArray.of(list.items().stream().map(one -> withoutEnvValues(field, one)).toList());
-    }
-    if (value instanceof JsonObject object) {
-      JsonObjectBuilder copy = JsonObject.build();
-      object.entries().forEach((name, child) -> copy.put(name, withoutEnvValues(name, child)));
-      return field.equals("env") ? copy.build().without("value") : copy.build();
-    }
-    return value;
+  /** The image's own entrypoint has the options that fit the JVM to the memory limit. */
+  private JsonObject decide(JobStep step) {
+    String directory =
+        switch (job.destination()) {
+          case BackupDestination.S3 s3 -> s3.prefix();
+          case BackupDestination.Azure azure -> azure.prefix();
+          case BackupDestination.Pvc pvc -> path("/" + BACKUPS, pvc.prefix());
+        };
+    Map<String, String> input =
+        Map.of(JobRequest.VARIABLE, JobRequest.of(job).text(), JobStep.DIRECTORY, directory);
+    return container(step.containerName(), job.operatorImage(), input, Access.NONE)
+        .put("args", strings(JobStep.COMMAND, step.containerName()))
+        .build();
   }
 
   private JsonObject server(
       String name, String script, Map<String, String> input, JobTask.Servers servers) {
-    return container(name, servers.image(), strings("bash", "-c", script), input, false);
+    return container(name, servers.image(), input, Access.NONE)
+        .put("command", strings("bash", "-c", script))
+        .build();
   }
 
-  private static String text(Optional<BackupId> id) {
-    return id.map(BackupId::text).orElse("");
+  private JsonObject read(String name, Optional<BackupId> id, String parts) {
+    Map<String, String> input =
+        Map.of("BACKUP_ID", id.map(BackupId::text).orElse(""), "PARTS", parts);
+    return rclone(name, READ_STORE, input, Access.READ);
   }
 
-  /** The name is unambiguous, because a Kubernetes namespace has no dot. */
-  private String ownerFile(String schedule) {
-    return "owner." + job.cluster().namespace() + "." + schedule;
+  private JsonObject change(String name) {
+    return rclone(name, CHANGE_STORE, Map.of(), Access.WRITE);
   }
 
-  private JsonObject rclone(String name, String script, Map<String, String> input) {
+  private JsonObject rclone(String name, String script, Map<String, String> input, Access access) {
     Map<String, String> variables = new TreeMap<>(input);
     variables.putAll(RCLONE_OPTIONS);
     switch (job.destination()) {
       case BackupDestination.S3 s3 -> {
         variables.put("STORE", path(":s3:" + s3.bucket(), s3.prefix()));
         variables.put("RCLONE_S3_PROVIDER", s3.endpoint().isPresent() ? "Other" : "AWS");
-        variables.put("RCLONE_S3_REGION", s3.region().orElse(DEFAULT_REGION));
+        variables.put("RCLONE_S3_REGION", s3.region().orElse(AbsctlConfig.DEFAULT_REGION));
         variables.put("RCLONE_S3_ENV_AUTH", "true");
         // Otherwise rclone creates a missing bucket.
         variables.put("RCLONE_S3_NO_CHECK_BUCKET", "true");
@@ -283,51 +277,27 @@ public final class JobManifest {
       }
       case BackupDestination.Pvc pvc -> variables.put("STORE", path("/" + BACKUPS, pvc.prefix()));
     }
-    return container(name, settings.rcloneImage(), strings("sh", "-c", script), variables, true);
+    return container(name, settings.rcloneImage(), variables, access).put("command", strings("sh", "-c", script)).build();
   }
 
-  private JsonObject absctl(String name, String script, Map<String, String> input) {
+  private JsonObject absctl(String name, String script, Map<String, String> input, Access access) {
     Map<String, String> variables = new TreeMap<>(input);
-    String format = "--log-json --compress ZSTD";
-    switch (job.destination()) {
-      case BackupDestination.S3 s3 -> {
-        variables.put("DIRECTORY", s3.prefix().isEmpty() ? "" : s3.prefix() + "/");
-        format +=
-            " --s3-bucket-name "
-                + s3.bucket()
-                + " --s3-region "
-                + s3.region().orElse(DEFAULT_REGION)
-                + flag("--s3-endpoint-override", s3.endpoint());
-        // Older gateways reject the checksum trailers that the AWS SDK sends by default.
-        s3.endpoint()
-            .ifPresent(_ -> variables.put("AWS_REQUEST_CHECKSUM_CALCULATION", "when_required"));
-      }
-      case BackupDestination.Azure azure -> {
-        variables.put("DIRECTORY", azure.prefix().isEmpty() ? "" : azure.prefix() + "/");
-        format += " --azure-container-name " + azure.container();
-        format += " --azure-endpoint " + azure.endpoint();
-      }
-      case BackupDestination.Pvc pvc ->
-          variables.put("DIRECTORY", path("/" + BACKUPS, pvc.prefix()) + "/");
+    if (job.destination() instanceof BackupDestination.S3 s3 && s3.endpoint().isPresent()) {
+      // Older gateways reject the checksum trailers that the AWS SDK sends by default.
+      variables.put("AWS_REQUEST_CHECKSUM_CALCULATION", "when_required");
     }
-    variables.put("FORMAT_FLAGS", format);
-    variables.put(
-        "RATE_FLAGS",
-        "--parallel "
-            + settings.parallel()
-            + flag("--records-per-second", settings.recordsPerSecond())
-            + flag("--bandwidth", settings.bandwidthMiBPerSecond()));
-    return container(name, settings.absctlImage(), strings("sh", "-c", script), variables, true);
+    return container(name, settings.absctlImage(), variables, access)
+        .put("command", strings("sh", "-c", script))
+        .build();
   }
 
-  private JsonObject container(
-      String name, String image, JsonArray command, Map<String, String> input, boolean usesStore) {
+  private JsonObjectBuilder container(
+      String name, String image, Map<String, String> input, Access access) {
     Map<String, String> variables = new TreeMap<>(input);
     variables.put("SCRATCH", "/" + SCRATCH);
     variables.put("REPORT", "/dev/termination-log");
     variables.put("URL", job.destination().url());
     variables.put("KIND", job.destination().url().split(":")[0]);
-    variables.put("CLUSTER", job.cluster().namespace() + "/" + job.cluster().name());
     // Go reads this directory in addition to the bundle of the image.
     caSecret().ifPresent(_ -> variables.put("SSL_CERT_DIR", "/" + CA));
     List<JsonObject> env = new ArrayList<>();
@@ -335,9 +305,9 @@ public final class JobManifest {
     variables.forEach(
         (key, value) ->
             env.add(JsonObject.ofTexts(Map.of("name", key, "value", value.replace("$", "$$")))));
-    env.add(envFromField("POD_UID", "metadata.uid"));
+    env.add(envFromField(JobStep.POD_UID, "metadata.uid"));
     List<JsonObject> mounts = new ArrayList<>(List.of(mount(SCRATCH, "/" + SCRATCH)));
-    if (usesStore) {
+    if (access != Access.NONE) {
       env.addAll(settings.env().maps());
       caSecret().ifPresent(_ -> mounts.add(readOnlyMount(CA, "/" + CA)));
       switch (job.destination()) {
@@ -351,20 +321,16 @@ public final class JobManifest {
                 keys(azure.credentialsSecretName(), "AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_KEY"));
         case BackupDestination.Pvc _ ->
             mounts.add(
-                job.task() instanceof JobTask.Backup
-                        || job.task() instanceof JobTask.Delete
-                        || !input.getOrDefault("CONFIRM", "").isEmpty()
+access == Access.WRITE
                     ? mount(BACKUPS, "/" + BACKUPS)
                     : readOnlyMount(BACKUPS, "/" + BACKUPS));
       }
     }
     return ManifestFragments.container(name, image)
-        .put("command", command)
         .put("env", JsonArray.of(env))
         .put("volumeMounts", JsonArray.of(mounts))
         .put("resources", settings.resources())
-        .put("securityContext", DefaultSecurityContext.ofJobContainer())
-        .build();
+        .put("securityContext", DefaultSecurityContext.ofJobContainer());
   }
 
   private static List<JsonObject> keys(String secret, String... keys) {
@@ -390,7 +356,7 @@ public final class JobManifest {
     return prefix.isEmpty() ? root : root + "/" + prefix;
   }
 
-  private static String flag(String name, Optional<?> value) {
-    return value.map(present -> " " + name + " " + present).orElse("");
+  private static String script(String name) {
+    return ShellScript.load(JobManifest.class, name).render();
   }
 }

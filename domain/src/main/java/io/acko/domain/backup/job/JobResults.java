@@ -1,6 +1,7 @@
 package io.acko.domain.backup.job;
 
-import io.acko.domain.failure.Failure;
+import static io.acko.domain.backup.job.JobReport.failed;
+
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
@@ -94,9 +95,11 @@ public final class JobResults {
                     .map(_ -> failed(FailureReason.JOB_FAILED, "The Job's pod was deleted")));
   }
 
-  /** Returns whether a pod has failed or is stuck before its main container. */
+  /** Returns whether a pod has failed or is stuck before the container that restores records. */
   public static boolean hasNotStarted(JsonObject pod) {
-    return pod.map("status").list("containerStatuses").maps().stream()
+    Stream<JsonObject> restoring =
+        containers(pod).filter(container -> container.has("name", JobManifest.RESTORE_CONTAINER));
+    return Stream.concat(restoring, pod.map("status").list("containerStatuses").maps().stream())
             .allMatch(container -> container.at("state", "waiting").isPresent())
         && (problem(pod).isPresent()
             || containers(pod)
@@ -181,13 +184,11 @@ public final class JobResults {
                     .map(problem -> failed(FailureReason.JOB_FAILED, problem.text())));
   }
 
-  /** A script reports a failure as its reason, a space and a message. */
   private static JobResult containerFailure(JsonObject container) {
     JsonObject end = container.map("state").map("terminated");
-    String[] report = text(end, "message").strip().split(" ", 2);
-    FailureReason reason = FailureReason.of(report[0]);
-    if (report.length == 2 && reason != FailureReason.UNEXPECTED) {
-      return failed(reason, report[1]);
+    Optional<JobResult> reported = JobReport.parseFailure(text(end, "message"));
+    if (reported.isPresent()) {
+      return reported.get();
     }
     return failed(
         text(end, "reason").equals("OOMKilled")
@@ -201,65 +202,8 @@ public final class JobResults {
   }
 
   private static JobResult parse(String message) {
-    JsonObject report =
-        JsonParser.parse(message.strip()).map(JsonValue::asMap).orElse(JsonObject.EMPTY);
-    try {
-      return switch (text(report, "result")) {
-        case "BackedUp" -> new JobResult.BackedUp(backup(report));
-        case "Found" -> new JobResult.Found(backup(report));
-        case "NoBackup" -> new JobResult.NoBackup();
-        case "Restored" ->
-            new JobResult.Restored(
-                report.list("namespaces").maps().stream().map(JobResults::restored).toList(),
-                report.list("warnings").texts());
-        case "Listed" ->
-            new JobResult.Listed(
-                report.integer("completeCount").orElseThrow(),
-                report.list("complete").texts().stream()
-                    .map(id -> BackupId.parse(id).orElseThrow())
-                    .toList(),
-                UnconfirmedBackup.parse(text(report, "unconfirmed")));
-        case "Described" ->
-            new JobResult.Described(
-                report.integer("count").orElseThrow(),
-                report.list("rows").texts().stream()
-                    .map(row -> List.of(row.split(" ", -1)))
-                    .toList());
-        case "Deleted" -> new JobResult.Deleted();
-        default -> throw new NoSuchElementException();
-      };
-    } catch (NoSuchElementException | NumberFormatException _) {
-      return failed(FailureReason.JOB_FAILED, "The Job ended without a readable result");
-    }
-  }
-
-  private static BackupSummary backup(JsonObject result) {
-    JsonObject report = result.map("backup");
-    List<String> warnings = new ArrayList<>(report.list("warnings").texts());
-    UnconfirmedBackup.parse(text(result, "unconfirmed"))
-        .ifPresent(one -> warnings.add(one.describe() + "; see acko backup list"));
-    List<BackupSummary.Namespace> namespaces =
-        report.list("namespaces").maps().stream().map(JobResults::namespace).toList();
-    return new BackupSummary(
-        report.has("id", BackupId.PLAIN.text())
-            ? BackupId.PLAIN
-            : BackupId.parse(text(report, "id")).orElseThrow(),
-        /* location= */ "",
-        text(report, "serverVersion"),
-        namespaces.stream().mapToLong(BackupSummary.Namespace::records).sum(),
-        number(report, "sizeBytes"),
-        namespaces,
-        warnings);
-  }
-
-  private static BackupSummary.Namespace namespace(JsonObject entry) {
-    return new BackupSummary.Namespace(
-        text(entry, "name"), number(entry, "records"), number(entry, "dataBytes"));
-  }
-
-  private static JobResult.RestoredNamespace restored(JsonObject one) {
-    return new JobResult.RestoredNamespace(
-        text(one, "name"), number(one, "written"), number(one, "expired"), number(one, "existed"));
+    return JobReport.parseSuccess(message)
+        .orElseGet(() -> JobReport.jobFailed("The Job ended without a readable result"));
   }
 
   private static Optional<JsonObject> condition(JsonObject job, String type) {
@@ -271,14 +215,6 @@ public final class JobResults {
   private static Stream<JsonObject> containers(JsonObject pod) {
     return Stream.of("initContainerStatuses", "containerStatuses")
         .flatMap(list -> pod.map("status").list(list).maps().stream());
-  }
-
-  private static JobResult failed(FailureReason reason, String message) {
-    return new JobResult.Failed(new Failure.PodFailed(reason, message));
-  }
-
-  private static long number(JsonObject object, String field) {
-    return Long.parseLong(text(object, field));
   }
 
   private static String text(JsonObject object, String... path) {

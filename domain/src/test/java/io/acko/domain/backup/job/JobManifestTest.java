@@ -83,7 +83,7 @@ class JobManifestTest {
     BackupJob job = SampleJobs.job(SampleJobs.PVC, BackupJobSettings.DEFAULT, BACKUP);
     BackupJob onOpenShift =
         new BackupJob(
-            job.cluster(), "a", job.owner(), job.destination(), job.settings(), true, BACKUP);
+            job.cluster(), "a", job.owner(), job.destination(), job.settings(), job.operatorImage(), true, BACKUP);
 
     assertThat(JsonPrinter.print(JobManifest.of(job))).contains("runAsUser", "fsGroup");
     assertThat(JsonPrinter.print(JobManifest.of(onOpenShift)))

@@ -14,6 +14,7 @@ import java.util.Optional;
 /** Inputs of backup Jobs for tests. */
 public final class SampleJobs {
   public static final BackupId ID = new BackupId("20260101T000000Z-nightly-1-5f0c2a9e");
+  public static final String IMAGE = "registry.example/acko:1";
   public static final String CLUSTER_KEY = "A1B2C3D4E5F6";
   public static final BackupDestination S3 =
       new BackupDestination.S3(
@@ -37,7 +38,7 @@ public final class SampleJobs {
       BackupDestination destination, BackupJobSettings settings, JobTask task) {
     BackupJob.Owner owner = new BackupJob.Owner("AerospikeBackup", "nightly-1", new Uid("uid-1"));
     return new BackupJob(
-        new ClusterKey("shop", "demo"), "nightly-1", owner, destination, settings, false, task);
+        new ClusterKey("shop", "demo"), "nightly-1", owner, destination, settings, IMAGE, false, task);
   }
 
   /** Returns a backup of the namespaces {@code test} and {@code cache} on a day of January. */

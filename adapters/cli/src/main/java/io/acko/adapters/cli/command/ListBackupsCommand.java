@@ -55,6 +55,12 @@ final class ListBackupsCommand extends StoreCommand {
       description = "First confirm that the data of this backup is right.")
   private Optional<String> confirm = Optional.empty();
 
+  @Option(
+      names = "--job-image",
+      paramLabel = "IMAGE",
+      description = "Operator image for the Job (default: that of this version); ACKO_JOB_IMAGE.")
+  private Optional<String> jobImage = Optional.empty();
+
   ListBackupsCommand(CliEnvironment env) {
     super(env);
   }
@@ -84,7 +90,7 @@ final class ListBackupsCommand extends StoreCommand {
       JobTask task = new JobTask.Describe(last, confirm.map(BackupId::new));
       BackupJob.Owner owner = new BackupJob.Owner("", "", new Uid(jobName));
       JobResult result =
-          run(services.jobs(), new BackupJob(key, jobName, owner, destination, job, false, task));
+          run(services.jobs(), new BackupJob(key, jobName, owner, destination, job, image(), false, task));
       if (!(result instanceof JobResult.Described page)) {
         return fail(
             result instanceof JobResult.Failed(var why) ? why.message() : result.toString());
@@ -94,6 +100,11 @@ final class ListBackupsCommand extends StoreCommand {
         return print(rows, destination);
       }
     }
+  }
+
+  private String image() {
+    return jobImage.orElse(
+        env.environment().getOrDefault("ACKO_JOB_IMAGE", BackupJob.localImage(env.version())));
   }
 
   private int print(List<List<String>> rows, BackupDestination store) {

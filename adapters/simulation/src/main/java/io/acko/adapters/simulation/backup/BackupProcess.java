@@ -48,7 +48,7 @@ public final class BackupProcess implements ReconcileExecutor {
     clusters = new OperatorProcess(engine, kubernetes, aerospike, () -> alive, _ -> {});
     ReconcileBackup reconcile =
         new ReconcileBackup(
-            new BackupPlanner(CircuitBreakerConfig.DEFAULT),
+            new BackupPlanner(CircuitBreakerConfig.DEFAULT, "acko"),
             new StoreBackupRepository(engine, kubernetes.api(), CACHE_LAG, this::changed),
             bug.apply(new StoreJobRepository(kubernetes.api())),
             clusters.observer(),

@@ -1,0 +1,61 @@
+package io.acko.bootstrap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.acko.domain.backup.job.JobPlan;
+import io.acko.domain.backup.job.JobStep;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What the operator's image runs in a backup Job: it reads the files that earlier containers have
+ * written, lets the domain decide, and writes files for the later ones (ADR 0082).
+ */
+public final class JobStepCommand {
+  private JobStepCommand() {}
+
+  /**
+   * Runs a step and returns the exit code.
+   *
+   * @param environment the variables of the container
+   */
+  public static int run(String step, Map<String, String> environment, Instant now, PrintStream log) {
+    String scratch = environment.get("SCRATCH");
+    String report = environment.get("REPORT");
+    if (scratch == null || report == null) {
+      log.println("acko " + JobStep.COMMAND + " runs only in the Job of a backup or restore");
+      return 2;
+    }
+    try {
+      JobPlan plan = JobStep.run(step, environment, read(Path.of(scratch, "facts")), now);
+      for (Map.Entry<String, String> file : plan.files().entrySet()) {
+        Path path = Path.of(scratch, "plan", file.getKey());
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, file.getValue());
+      }
+      Files.writeString(Path.of(report), plan.report());
+      log.println(plan.report());
+      return plan.failed() ? 1 : 0;
+    } catch (IOException e) {
+      log.println("Cannot use the Job's scratch volume: " + e);
+      return 1;
+    }
+  }
+
+  private static Map<String, String> read(Path directory) throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    try (Stream<Path> paths = Files.walk(directory)) {
+      for (Path path : paths.filter(Files::isRegularFile).toList()) {
+        // Unlike readString, this accepts a damaged manifest and the start of a compressed file.
+        files.put(directory.relativize(path).toString(), new String(Files.readAllBytes(path), UTF_8));
+      }
+    }
+    return files;
+  }
+}

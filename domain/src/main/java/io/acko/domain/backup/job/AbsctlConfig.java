@@ -1,0 +1,112 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RestoreSpec;
+
+/**
+ * Writes the configuration files of absctl. They replace its arguments, among which an Azure key
+ * would have to be.
+ */
+final class AbsctlConfig {
+  static final String DEFAULT_REGION = "us-east-1";
+
+  private static final int WRITE_ATTEMPTS = 10;
+
+  private final JobRequest request;
+  private final String root;
+  private final JobTask.Servers servers;
+
+  /**
+   * The files of one namespace.
+   *
+   * @param directory relative to the prefix; empty for the prefix itself
+   */
+  record Files(String namespace, String directory, boolean compressed) {
+    static Files of(BackupId backup, String namespace) {
+      return new Files(namespace, backup + "/" + namespace, true);
+    }
+  }
+
+  /**
+   * @param root the prefix in a bucket, or its path on a mounted PVC
+   */
+  AbsctlConfig(JobRequest request, String root, JobTask.Servers servers) {
+    this.request = request;
+    this.root = root;
+    this.servers = servers;
+  }
+
+  String backup(Files files) {
+    return text("backup", files, withRates().put("compact", true));
+  }
+
+  /** Reads the files, and writes nothing. */
+  String validation(Files files) {
+    return text("restore", files, JsonObject.build().put("validate", true));
+  }
+
+  String restore(Files files, JobTask.Restore task, boolean withIndexes, boolean withUdfs) {
+    boolean overwrite = task.existingRecords() == RestoreSpec.ExistingRecords.OVERWRITE;
+    return text(
+        "restore",
+        files,
+        withRates()
+            .put("no-generation", true)
+            .put("retry-max-attempts", WRITE_ATTEMPTS)
+            .put(overwrite ? "replace" : "unique", true)
+            .put("no-indexes", !withIndexes)
+            .put("no-udfs", !withUdfs)
+            .putUnlessEmpty("set-list", JsonArray.ofTexts(task.sets())));
+  }
+
+  private JsonObjectBuilder withRates() {
+    JobRequest.Rates rates = request.rates();
+    return JsonObject.build()
+        .put("parallel", rates.parallel())
+        .put("records-per-second", rates.recordsPerSecond())
+        .put("bandwidth", rates.bandwidthMiBPerSecond());
+  }
+
+  private String text(String command, Files files, JsonObjectBuilder options) {
+    String directory = root.isEmpty() ? files.directory() : root + "/" + files.directory();
+    options.put("namespace", files.namespace());
+    options.put("directory", directory.isEmpty() ? "/" : directory);
+    return line("app", JsonObject.of("log-json", JsonValue.of(true)))
+        + line("cluster", JsonObject.of("seeds", JobRequest.addresses(servers)))
+        + line("compression", JsonObject.of("compress", files.compressed() ? "ZSTD" : "NONE"))
+        + line(command, options.build())
+        + store();
+  }
+
+  /** Comes last, because {@code absctl.sh} appends the account and its key to the Azure section. */
+  private String store() {
+    return switch (request.destination()) {
+      case BackupDestination.S3 s3 ->
+          line(
+              "aws",
+              JsonObject.of(
+                  "s3",
+                  JsonObject.build()
+                      .put("bucket-name", s3.bucket())
+                      .put("region", s3.region().orElse(DEFAULT_REGION))
+                      .putText("endpoint-override", s3.endpoint())
+                      .build()));
+      case BackupDestination.Azure azure ->
+          "azure:\n  blob:\n"
+              + line("    container-name", JsonValue.of(azure.container()))
+              + line("    endpoint", JsonValue.of(azure.endpoint()));
+      case BackupDestination.Pvc _ -> "";
+    };
+  }
+
+  /** JSON is valid as a value in YAML. */
+  private static String line(String key, JsonValue value) {
+    return key + ": " + JsonPrinter.print(value) + "\n";
+  }
+}

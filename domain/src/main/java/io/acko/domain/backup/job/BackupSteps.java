@@ -1,0 +1,136 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.backup.job.AbsctlReport.Contents;
+import io.acko.domain.backup.job.AbsctlReport.Run;
+import io.acko.domain.backup.store.BackupData;
+import io.acko.domain.backup.store.StoreOperation;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.BackupId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the Job of a backup decides before and after absctl has run. */
+final class BackupSteps {
+  /** How {@code back-up.sh} notes a bin in the sample that absctl could not read. */
+  private static final String NIL_BIN = "- N";
+
+  private final JobRequest request;
+  private final JobTask.Backup task;
+  private final BackupId id;
+  private final JobFacts facts;
+  private final StoreDecisions store;
+
+  BackupSteps(JobRequest request, JobTask.Backup task, String podUid, JobFacts facts, StoreDecisions store) {
+    this.request = request;
+    this.task = task;
+    this.id =
+        new BackupId(
+            BackupId.prefix(task.startedAt(), task.backupName()) + "-" + podUid.split("-", 2)[0]);
+    this.facts = facts;
+    this.store = store;
+  }
+
+  /** Frees the space of failed attempts, claims a directory, and configures absctl. */
+  JobPlan plan(String root) {
+    String owner = task.scheduleName().orElse(request.ownerUid().text());
+    List<StoreOperation> operations = new ArrayList<>(store.cleanUp(id, owner));
+    operations.add(store.claim(id, owner));
+    Map<String, String> plan = JobPlan.changes(operations, "try-to-remove");
+    plan.put("id", id.text());
+    AbsctlConfig absctl = new AbsctlConfig(request, root, task.servers());
+    for (String namespace : task.namespaces()) {
+      AbsctlConfig.Files files = AbsctlConfig.Files.of(id, namespace);
+      plan.put(Run.BACKUP.file(namespace), absctl.backup(files));
+      plan.put(Run.VALIDATION.file(namespace), absctl.validation(files));
+    }
+    return JobPlan.next(plan);
+  }
+
+  /** absctl can exit with 0 after it skipped an unreadable file, so the counts decide. */
+  JobPlan judge() {
+    List<BackupData.Namespace> namespaces = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    long sizeBytes = 0;
+    for (String name : task.namespaces()) {
+      Optional<AbsctlReport> report = AbsctlReport.of(facts, Run.BACKUP, name);
+      Optional<AbsctlReport> validation = AbsctlReport.of(facts, Run.VALIDATION, name);
+      long files = report.map(one -> one.count("files-written")).orElse(0L);
+      if (report.isEmpty() || (files > 0 && validation.isEmpty())) {
+        return JobPlan.end(AbsctlReport.missing(name));
+      }
+      Contents written = report.get().contents();
+      Contents read = validation.map(AbsctlReport::contents).orElse(Contents.NOTHING);
+      if (!read.equals(written)) {
+        return failed(
+            "The files of namespace %s contain %s instead of %s"
+                .formatted(name, read.describe(), written.describe()));
+      }
+      Reading<Long> dataBytes = dataBytes(name);
+      if (dataBytes instanceof Reading.Unknown<Long>(String why)) {
+        return failed("A node does not report the size of namespace " + name + ": " + why);
+      }
+      namespaces.add(
+          new BackupData.Namespace(
+              name, written.records(), written.indexes(), written.udfs(), files, dataBytes.known().orElseThrow()));
+      sizeBytes += report.get().count("bytes-written");
+      sampleWarning(name, written.records()).ifPresent(warnings::add);
+    }
+    // absctl 1.1.1 skips set indexes, so the manifest has the definitions.
+    String indexes = facts.text("indexes").strip();
+    if (indexes.startsWith("ERROR")) {
+      return failed("A node does not list its indexes: " + indexes);
+    }
+    cleanupWarning().ifPresent(warnings::add);
+    String version = facts.text("build").strip();
+    BackupData data =
+        new BackupData(version, sizeBytes, namespaces, indexes, facts.checksums(), warnings);
+    return JobPlan.of(store.complete(task, id, data));
+  }
+
+  /** Returns the storage that one replica of a namespace uses on all nodes together. */
+  private Reading<Long> dataBytes(String namespace) {
+    Reading<Long> total = new Reading.Known<>(0L);
+    for (String answer : facts.lines("namespaces/" + namespace)) {
+      Reading<Long> share = InfoFields.read(answer, ';').flatMap(BackupSteps::shareOfOneReplica);
+      total = total.flatMap(sum -> share.map(bytes -> sum + bytes));
+    }
+    return total;
+  }
+
+  private static Reading<Long> shareOfOneReplica(InfoFields node) {
+    return node.count("effective_replication_factor")
+        .flatMap(factor -> node.count("data_used_bytes").map(used -> used / Math.max(1, factor)));
+  }
+
+  private Optional<String> sampleWarning(String namespace, long records) {
+    List<String> sample = facts.lines("samples/" + namespace);
+    if (sample.isEmpty() && records > 0) {
+      return Optional.of("Namespace " + namespace + " could not be checked for serialized objects");
+    }
+    int dropped = Collections.frequency(sample, NIL_BIN);
+    if (dropped == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The backup lacks at least %d bins of namespace %s, because absctl cannot read objects that a client serialized"
+            .formatted(dropped, namespace));
+  }
+
+  private Optional<String> cleanupWarning() {
+    List<String> attempts = facts.lines("undeleted");
+    if (attempts.isEmpty()) {
+      return Optional.empty();
+    }
+    String others = attempts.size() == 1 ? "" : " and of " + (attempts.size() - 1) + " more";
+    return Optional.of(
+        "The files of the failed attempt " + attempts.getFirst() + others + " cannot be deleted");
+  }
+
+  private static JobPlan failed(String message) {
+    return JobPlan.end(JobReport.jobFailed(message));
+  }
+}

@@ -1,0 +1,63 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.backup.store.StoreLayout;
+import io.acko.domain.backup.store.StoreOperation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a {@link JobStep} has decided.
+ *
+ * @param files the instructions for the later containers, by their path below {@code plan/}
+ * @param report the termination message; empty unless the Job ends with this step
+ */
+public record JobPlan(Map<String, String> files, String report, boolean failed) {
+
+  public JobPlan {
+    files = Map.copyOf(files);
+  }
+
+  static JobPlan next(Map<String, String> files) {
+    return new JobPlan(files, "", false);
+  }
+
+  static JobPlan end(JobResult result) {
+    return of(new StoreDecisions.Decision(List.of(), result));
+  }
+
+  /** A result that needs changes is reported only by the container that has made them. */
+  static JobPlan of(StoreDecisions.Decision decision) {
+    String report = JobReport.text(decision.result());
+    if (decision.result() instanceof JobResult.Failed) {
+      return new JobPlan(Map.of(), report, true);
+    }
+    Map<String, String> files = changes(decision.operations(), "remove");
+    files.put("result", report);
+    return new JobPlan(files, decision.operations().isEmpty() ? report : "", false);
+  }
+
+  /**
+   * Returns the input of {@code change-store.sh}.
+   *
+   * @param removal the instruction for a directory, which says whether a failure ends the Job
+   */
+  static Map<String, String> changes(List<StoreOperation> operations, String removal) {
+    Map<String, String> files = new TreeMap<>();
+    StringBuilder lines = new StringBuilder();
+    for (StoreOperation operation : operations) {
+      String line =
+          switch (operation) {
+            case StoreOperation.WriteFile(String path, String text) -> {
+              files.put("files/" + path, text);
+              yield (path.endsWith("/" + StoreLayout.MANIFEST) ? "write-manifest " : "write ") + path;
+            }
+            case StoreOperation.DeleteFile(String path) -> "delete " + path;
+            case StoreOperation.RemoveDirectory(var id) -> removal + " " + id;
+          };
+      lines.append(line).append('\n');
+    }
+    files.put("changes", lines.toString());
+    return files;
+  }
+}

@@ -1,0 +1,84 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The containers of a Job that run the operator's image. Each is a pure function (ADR 0082). */
+public enum JobStep {
+  PLAN_BACKUP,
+  JUDGE_BACKUP,
+  FIND_BACKUP,
+  PLAN_RESTORE,
+  JUDGE_RESTORE,
+  LIST_BACKUPS,
+  PLAN_DELETION;
+
+  /** The first argument of these containers. The second is their name. */
+  public static final String COMMAND = "job-step";
+
+  /** The variable with the prefix in a bucket, or its path on a mounted PVC. */
+  static final String DIRECTORY = "DIRECTORY";
+
+  static final String POD_UID = "POD_UID";
+
+  /** Returns the name of the container, such as {@code plan-backup}. */
+  public String containerName() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /**
+   * Decides what the container with this name decides.
+   *
+   * @param variables those of the container
+   * @param files the text of each file below {@code facts/} by its path
+   */
+  public static JobPlan run(
+      String name, Map<String, String> variables, Map<String, String> files, Instant now) {
+    Optional<JobStep> step =
+        Arrays.stream(values()).filter(one -> one.containerName().equals(name)).findAny();
+    Optional<JobRequest> request = JobRequest.parse(variables.getOrDefault(JobRequest.VARIABLE, ""));
+    if (step.isEmpty() || request.isEmpty()) {
+      return JobPlan.end(
+          JobReport.jobFailed(
+              "The Job runs an operator image of another version. Set --job-image to the image of the version that started it"));
+    }
+    return step.get().run(request.get(), variables, new JobFacts(files), now);
+  }
+
+  private JobPlan run(JobRequest request, Map<String, String> variables, JobFacts facts, Instant now) {
+    String directory = variables.getOrDefault(DIRECTORY, "");
+    return switch (request.task()) {
+      case JobTask.Backup task -> {
+        BackupSteps steps =
+            new BackupSteps(request, task, variables.getOrDefault(POD_UID, ""), facts, request.decisions(facts, now));
+        yield this == PLAN_BACKUP ? steps.plan(directory) : steps.judge();
+      }
+      case JobTask.Restore task -> {
+        RestoreSteps steps = new RestoreSteps(request, task, facts, now);
+        yield this == PLAN_RESTORE ? steps.plan(directory) : steps.judge();
+      }
+      case JobTask.Find task -> JobPlan.end(find(request, task, facts, now));
+      case JobTask.ListBackups task -> JobPlan.of(request.decisions(facts, now).list(task));
+      case JobTask.Describe task -> JobPlan.of(request.decisions(facts, now).describe(task));
+      case JobTask.Delete task -> JobPlan.of(request.decisions(facts, now).delete(task));
+    };
+  }
+
+  private static JobResult find(JobRequest request, JobTask.Find task, JobFacts facts, Instant now) {
+    JobResult result = request.decisions(facts, now).find(task);
+    if (!(result instanceof JobResult.NoBackup)) {
+      return result;
+    }
+    return switch (PlainBackup.read(facts, request.destination().url())) {
+      case Reading.Unknown<PlainBackup>(String why) ->
+          JobReport.failed(FailureReason.BACKUP_NOT_FOUND, why);
+      case Reading.Known<PlainBackup>(var plain) ->
+          plain.namespaces().isEmpty() ? result : new JobResult.Found(plain.summary());
+    };
+  }
+}

@@ -1,0 +1,59 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.backup.job.AbsctlConfig.Files;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.status.BackupSummary;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The files of asbackup or absctl, which have no manifest: in the source, or one directory down. */
+record PlainBackup(List<Files> namespaces) {
+  private static final Pattern HEADER = Pattern.compile("Version [^\n]*\n# namespace ([^\n]+)");
+  private static final String WARNING =
+      "The files have no manifest. Not verified: that the backup is complete, that its files are unchanged, and that the namespaces have room. Compare the number of restored records with the old cluster";
+
+  /** Returns the files, which may be none; unknown if they are not those of one backup. */
+  static Reading<PlainBackup> read(JobFacts facts, String url) {
+    List<String> paths = facts.lines("plain");
+    if (paths.stream().anyMatch(path -> path.startsWith("owner.") || path.startsWith("manifest.json"))) {
+      return new Reading.Unknown<>(
+          url + " is a single backup of the operator. Move its name from prefix to backupId");
+    }
+    List<Files> found =
+        IntStream.range(0, paths.size())
+            .filter(line -> paths.get(line).endsWith(".asb"))
+            .mapToObj(line -> files(url, paths.get(line), facts.text("headers/" + line)))
+            .distinct()
+            .sorted(Comparator.comparing(Files::namespace))
+            .toList();
+    int namespaces = Set.copyOf(found.stream().map(Files::namespace).toList()).size();
+    int directories = Set.copyOf(found.stream().map(Files::directory).toList()).size();
+    if (namespaces < found.size() || directories < found.size()) {
+      return new Reading.Unknown<>(
+          url + " mixes several backups. Give each namespace one directory with one backup");
+    }
+    return new Reading.Known<>(new PlainBackup(found));
+  }
+
+  /** The header of a compressed file cannot be read, so its directory names the namespace. */
+  private static Files files(String url, String path, String start) {
+    String directory = path.substring(0, path.lastIndexOf('/') + 1);
+    Matcher header = HEADER.matcher(start);
+    if (header.lookingAt()) {
+      return new Files(header.group(1), directory, false);
+    }
+    String[] parts = (url + "/" + path).split("/", -1);
+    return new Files(parts[parts.length - 2], directory, true);
+  }
+
+  BackupSummary summary() {
+    List<BackupSummary.Namespace> unmeasured =
+        namespaces.stream().map(files -> new BackupSummary.Namespace(files.namespace(), 0, 0)).toList();
+    return new BackupSummary(BackupId.PLAIN, "", "", 0, 0, unmeasured, List.of(WARNING));
+  }
+}

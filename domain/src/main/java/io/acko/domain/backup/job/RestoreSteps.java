@@ -1,0 +1,215 @@
+package io.acko.domain.backup.job;
+
+import io.acko.domain.aerospike.info.IndexDefinition;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.backup.job.AbsctlConfig.Files;
+import io.acko.domain.backup.job.AbsctlReport.Run;
+import io.acko.domain.backup.job.JobResult.RestoredNamespace;
+import io.acko.domain.backup.store.BackupData;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RestoreSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What the Job of a restore decides before and after absctl has run. */
+final class RestoreSteps {
+  private final JobRequest request;
+  private final JobTask.Restore task;
+  private final JobFacts facts;
+  private final Instant now;
+
+  /** What the restore of a namespace has to account for. */
+  private record Expected(String namespace, long records, long udfs, boolean hasFiles) {}
+
+  RestoreSteps(JobRequest request, JobTask.Restore task, JobFacts facts, Instant now) {
+    this.request = request;
+    this.task = task;
+    this.facts = facts;
+    this.now = now;
+  }
+
+  /** Verifies the backup, and says which indexes to create and how to run absctl. */
+  JobPlan plan(String root) {
+    AbsctlConfig absctl = new AbsctlConfig(request, root, task.servers());
+    if (isPlain()) {
+      return planPlain(absctl);
+    }
+    StoreDecisions store = request.decisions(facts, now);
+    Optional<JobResult.Failed> damage = store.verify(task.backup(), facts.checksums());
+    if (damage.isPresent()) {
+      return JobPlan.end(damage.get());
+    }
+    BackupData data = store.data(task.backup()).orElseThrow();
+    ServerVersion server =
+        ServerVersion.parse(facts.text("build").strip())
+            .orElseGet(() -> ServerVersion.ofImage(task.servers().image()));
+    Map<String, String> plan = new TreeMap<>();
+    plan.put(
+        "indexes",
+        indexes(data).stream()
+            .map(index -> index.createCommand(server) + "\n")
+            .collect(Collectors.joining()));
+    for (Expected one : expected(data)) {
+      if (one.hasFiles()) {
+        Files files = Files.of(task.backup(), one.namespace());
+        plan.put(
+            Run.RESTORE.file(one.namespace()),
+            absctl.restore(files, task, /* withIndexes= */ false, !keepsOwnUdfs()));
+      }
+    }
+    return JobPlan.next(plan);
+  }
+
+  /** Without a manifest, a validation counts the records, and absctl creates the indexes. */
+  private JobPlan planPlain(AbsctlConfig absctl) {
+    String url = request.destination().url();
+    Reading<PlainBackup> backup = PlainBackup.read(facts, url);
+    if (backup instanceof Reading.Unknown<PlainBackup>(String why)) {
+      return JobPlan.end(JobReport.failed(FailureReason.BACKUP_NOT_FOUND, why));
+    }
+    List<Files> selected =
+        backup.known().orElseThrow().namespaces().stream()
+            .filter(files -> task.namespaces().contains(files.namespace()))
+            .toList();
+    if (selected.size() < task.namespaces().size()) {
+      return JobPlan.end(
+          JobReport.failed(
+              FailureReason.BACKUP_NOT_FOUND,
+              url + " no longer has all of " + String.join(" ", task.namespaces())));
+    }
+    Map<String, String> plan = new TreeMap<>(Map.of("indexes", ""));
+    for (Files files : selected) {
+      plan.put(Run.VALIDATION.file(files.namespace()), absctl.validation(files));
+      plan.put(
+          Run.RESTORE.file(files.namespace()),
+          absctl.restore(files, task, /* withIndexes= */ true, !keepsOwnUdfs()));
+    }
+    return JobPlan.next(plan);
+  }
+
+  /** Succeeds only if every record was written, had expired or already existed. */
+  JobPlan judge() {
+    if (!isPlain()) {
+      BackupData data = request.decisions(facts, now).data(task.backup()).orElseThrow();
+      return JobPlan.end(judge(expected(data), indexWarnings(data)));
+    }
+    List<Expected> validated = new ArrayList<>();
+    for (String namespace : task.namespaces()) {
+      Optional<AbsctlReport> report = AbsctlReport.of(facts, Run.VALIDATION, namespace);
+      if (report.isEmpty()) {
+        return JobPlan.end(AbsctlReport.missing(namespace));
+      }
+      validated.add(new Expected(namespace, report.get().records(), report.get().udfs(), true));
+    }
+    return JobPlan.end(judge(validated, List.of()));
+  }
+
+  private JobResult judge(List<Expected> namespaces, List<String> indexWarnings) {
+    List<RestoredNamespace> restored = new ArrayList<>();
+    for (Expected expected : namespaces) {
+      String name = expected.namespace();
+      if (!expected.hasFiles() && expected.records() == 0) {
+        restored.add(new RestoredNamespace(name, 0, 0, 0));
+        continue;
+      }
+      Optional<AbsctlReport> report = AbsctlReport.of(facts, Run.RESTORE, name);
+      if (report.isEmpty()) {
+        return AbsctlReport.missing(name);
+      }
+      Optional<JobResult> shortfall = shortfall(expected, report.get());
+      if (shortfall.isPresent()) {
+        return shortfall.get();
+      }
+      restored.add(counts(name, report.get()));
+    }
+    List<String> warnings = new ArrayList<>();
+    if (keepsOwnUdfs() && namespaces.stream().anyMatch(one -> one.udfs() > 0)) {
+      warnings.add("The cluster keeps its own UDFs; those of the backup were not restored");
+    }
+    warnings.addAll(indexWarnings);
+    return new JobResult.Restored(restored, warnings);
+  }
+
+  /** With batch writes, absctl counts a record that the server rejects as ignored and exits 0. */
+  private Optional<JobResult> shortfall(Expected expected, AbsctlReport report) {
+    long rejected = report.count("ignored-records");
+    if (rejected > 0) {
+      return Optional.of(
+          JobReport.failed(
+              FailureReason.REJECTED_BY_AEROSPIKE,
+              "Namespace %s rejected %d of %d records. They exceed max-record-size, or they have a TTL and nsup-period is 0"
+                  .formatted(expected.namespace(), rejected, expected.records())));
+    }
+    if (!clusterHasUdfs() && report.udfs() != expected.udfs()) {
+      return Optional.of(
+          JobReport.jobFailed("absctl read %d of the %d UDFs".formatted(report.udfs(), expected.udfs())));
+    }
+    RestoredNamespace counts = counts(expected.namespace(), report);
+    long restored = counts.written() + counts.expired() + counts.existed();
+    long inOtherSets = task.sets().isEmpty() ? 0 : report.count("skipped-records");
+    if (restored + inOtherSets < expected.records()) {
+      return Optional.of(
+          JobReport.jobFailed(
+              "Only %d of the %d records of namespace %s were restored"
+                  .formatted(restored, expected.records(), expected.namespace())));
+    }
+    return Optional.empty();
+  }
+
+  private static RestoredNamespace counts(String namespace, AbsctlReport report) {
+    return new RestoredNamespace(
+        namespace,
+        report.count("inserted-records"),
+        report.count("expired-records"),
+        report.count("existed-records"));
+  }
+
+  private List<Expected> expected(BackupData data) {
+    return data.namespaces().stream()
+        .filter(one -> task.namespaces().contains(one.name()))
+        .map(one -> new Expected(one.name(), one.records(), one.udfs(), one.files() > 0))
+        .toList();
+  }
+
+  private List<IndexDefinition> indexes(BackupData data) {
+    return IndexDefinition.parseAll(data.indexes()).stream()
+        .filter(index -> task.namespaces().contains(index.namespace()))
+        .filter(index -> task.sets().isEmpty() || index.set().map(task.sets()::contains).orElse(false))
+        .toList();
+  }
+
+  /** The answers are in the order of the commands. */
+  private List<String> indexWarnings(BackupData data) {
+    List<IndexDefinition> indexes = indexes(data);
+    List<String> answers = facts.lines("created");
+    List<String> warnings = new ArrayList<>();
+    for (int i = 0; i < indexes.size(); i++) {
+      String answer = i < answers.size() ? answers.get(i) : "no answer";
+      if (!answer.equalsIgnoreCase("ok")) {
+        warnings.add("Index " + indexes.get(i).name() + " was not restored: " + answer);
+      }
+    }
+    return warnings;
+  }
+
+  /** A partial restore must not replace the modules that the applications use now. */
+  private boolean keepsOwnUdfs() {
+    return clusterHasUdfs()
+        && (task.existingRecords() == RestoreSpec.ExistingRecords.KEEP || !task.sets().isEmpty());
+  }
+
+  private boolean clusterHasUdfs() {
+    return !facts.text("udfs").isBlank();
+  }
+
+  private boolean isPlain() {
+    return task.backup().equals(BackupId.PLAIN);
+  }
+}

@@ -1,0 +1,3 @@
+while IFS= read -r command; do
+  ask "$command"
+done <plan/indexes >facts/created

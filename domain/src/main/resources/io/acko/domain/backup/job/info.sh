@@ -1,0 +1,29 @@
+# Info commands. These need bash, so they run in the server's image.
+IFS=, read -r -a nodes <<<"$NODES"
+
+request() (
+  exec 3<>"/dev/tcp/${node%:*}/${node##*:}" || exit 1
+  printf -v length '\\x%02x' $(((${#1} + 1) / 256)) $(((${#1} + 1) % 256))
+  printf '\2\1\0\0\0\0%b%s\n' "$length" "$1" >&3
+  while IFS= read -r -t 10 line <&3; do
+    [[ $line == *"$1"$'\t'* ]] && echo "${line#*"$1"$'\t'}" && exit
+  done
+  exit 1
+)
+
+# Prints the answer of $node to a command.
+ask() {
+  for _ in 1 2 3; do
+    request "$1" && return
+    sleep 1
+  done
+  fail ClusterChanged "Node $node does not respond, so records may be missing"
+}
+
+# Every change of the membership changes the cluster key. If all nodes still report the one that the
+# operator saw, no partition was missing since then, however late this pod has started.
+for node in "${nodes[@]}"; do
+  key=$(ask "cluster-stable:size=${#nodes[@]};ignore-migrations=false")
+  [ "$key" = "$CLUSTER_KEY" ] ||
+    fail ClusterChanged "The cluster has changed, so records may be missing: node $node reports $key instead of cluster key $CLUSTER_KEY"
+done

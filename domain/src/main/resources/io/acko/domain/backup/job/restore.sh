@@ -1,0 +1,4 @@
+for namespace in $NAMESPACES; do
+  perform validation restore validate
+  perform restore restore restore
+done
