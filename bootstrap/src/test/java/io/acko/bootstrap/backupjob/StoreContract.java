@@ -37,7 +37,6 @@ abstract class StoreContract {
 
   JobRunner runner;
   BackupDestination destination;
-  JobTask.Lineage lineage = SampleJobs.LINEAGE;
 
   private final List<SimulatedServer> servers = new ArrayList<>();
   private volatile String keyOfLastNode = SampleJobs.CLUSTER_KEY;
@@ -90,7 +89,7 @@ abstract class StoreContract {
 
   JobResult attempt(String schedule, int day) throws Exception {
     JsonObject spec = JsonObject.of("note", AWKWARD);
-    return run(SampleJobs.backup(schedule, day, nodes(), SampleJobs.CLUSTER_KEY, spec, lineage));
+    return run(SampleJobs.backup(schedule, day, nodes(), SampleJobs.CLUSTER_KEY, spec));
   }
 
   BackupSummary backUp(String schedule, int day) throws Exception {
@@ -237,12 +236,12 @@ abstract class StoreContract {
 
     assertThat(run(NEWEST)).isEqualTo(new JobResult.Found(newest));
     assertThat(run(new JobTask.ListBackups("nightly", Optional.empty())))
-        .isEqualTo(new JobResult.Listed(2, List.of(old, newest.id()), Optional.empty()));
+        .isEqualTo(new JobResult.Listed(2, List.of(old, newest.id()), Optional.empty(), List.of()));
     for (BackupId kept : List.of(other, newest.id())) {
       assertThat(failure(run(new JobTask.Delete("nightly", List.of(kept))))).contains("was kept");
     }
     JobTask delete = new JobTask.Delete("nightly", List.of(old, running));
-    assertThat(List.of(run(delete), run(delete))).containsOnly(new JobResult.Deleted());
+    assertThat(List.of(run(delete), run(delete))).containsOnly(new JobResult.Deleted(List.of()));
     assertThat(files())
         .doesNotContain(failed.text(), old.text())
         .contains(running.text(), other + "/manifest.json");

@@ -2,6 +2,8 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.backup.store.BackupHistory;
+import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.disruption.checks.BackupChecks;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -9,6 +11,7 @@ import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
@@ -78,7 +81,8 @@ record BackupPolicy(
             observed.statusTime(),
             cluster.servers(),
             cluster.namespaces(),
-            lineage(resource),
+            origin(resource),
+            lastRestore(resource),
             resource.spec().document());
     JobProgress started = job.start(task, destination(), backup.spec().job(), JsonObject.EMPTY);
     return started.createsJob()
@@ -86,23 +90,47 @@ record BackupPolicy(
         : report(started);
   }
 
-  private JobTask.Lineage lineage(ClusterResource cluster) {
-    Instant since = cluster.status().milestones().noLossSince().orElse(observed.statusTime());
-    Function<BackupStatus, Instant> start = status -> status.startTime().orElse(Instant.MIN);
-    Optional<BackupStatus> restore =
-        observed
-            .othersOfCluster(BackupResource.Restore.class)
-            .filter(one -> one.spec().namespaces().isEmpty() && one.spec().sets().isEmpty())
+  private BackupOrigin origin(ClusterResource cluster) {
+    return new BackupOrigin(
+        cluster.uid(),
+        noLossSince(cluster),
+        maxDropPercent(),
+        List.copyOf(cluster.spec().lifecycle().cacheNamespaces()));
+  }
 
-            // The records that it kept may be defaults that an application wrote after the loss.
-            .filter(one -> one.spec().existingRecords() != RestoreSpec.ExistingRecords.KEEP)
-            .map(BackupResource.Restore::status)
-            .filter(status -> status.phase() == BackupPhase.COMPLETED)
-            .filter(status -> status.clusterUid().equals(Optional.of(cluster.uid())))
-            .filter(status -> !start.apply(status).isBefore(since))
-            .max(Comparator.comparing(start));
-    return new JobTask.Lineage(
-        cluster.uid(), since, restore, List.copyOf(cluster.spec().lifecycle().cacheNamespaces()));
+  private Instant noLossSince(ClusterResource cluster) {
+    return cluster.status().milestones().noLossSince().orElse(observed.statusTime());
+  }
+
+  /** All backups of a cluster in one store share a history, so its strictest schedule decides. */
+  private int maxDropPercent() {
+    Optional<String> store = Optional.of(destination().url());
+    return observed
+        .othersOfCluster(BackupResource.Schedule.class)
+        .map(BackupResource.Schedule::spec)
+        .filter(spec -> spec.backup().destination().map(BackupDestination::url).equals(store))
+        .mapToInt(spec -> spec.retention().maxRecordDropPercent())
+        .min()
+        .orElse(BackupScheduleSpec.DEFAULT_MAX_RECORD_DROP_PERCENT);
+  }
+
+  private Optional<BackupHistory.Restore> lastRestore(ClusterResource cluster) {
+    Function<BackupStatus, Instant> start = status -> status.startTime().orElse(Instant.MIN);
+    return observed
+        .othersOfCluster(BackupResource.Restore.class)
+        .filter(one -> one.spec().namespaces().isEmpty() && one.spec().sets().isEmpty())
+        // The records that it kept may be defaults that an application wrote after the loss.
+        .filter(one -> one.spec().existingRecords() != RestoreSpec.ExistingRecords.KEEP)
+        .map(BackupResource.Restore::status)
+        .filter(status -> status.phase() == BackupPhase.COMPLETED)
+        .filter(status -> status.clusterUid().equals(Optional.of(cluster.uid())))
+        .filter(status -> !start.apply(status).isBefore(noLossSince(cluster)))
+        .max(Comparator.comparing(start))
+        .flatMap(
+            status ->
+                status
+                    .backup()
+                    .map(one -> new BackupHistory.Restore(one.id(), start.apply(status))));
   }
 
   private BackupPlan ended(JobResult result) {

@@ -85,9 +85,14 @@ record SchedulePolicy(
   private BackupPlan ended(JobResult result) {
     return switch (result) {
       case JobResult.Listed listed -> listed(listed);
-      case JobResult.Deleted _ ->
+      case JobResult.Deleted(List<BackupId> skipped) ->
           report(
-              job.succeeded(BackupReason.RETENTION_APPLIED, "Deleted " + pending(), List.of()),
+              job.succeeded(
+                  BackupReason.RETENTION_APPLIED,
+                  "Deleted " + pending().stream().filter(id -> !skipped.contains(id)).toList(),
+                  skipped.isEmpty()
+                      ? List.of()
+                      : List.of(skipped + " stayed, because the store has changed")),
               schedule.status().retentionAppliedFor(),
               List.of());
       case JobResult.Failed _,
@@ -113,7 +118,8 @@ record SchedulePolicy(
             listed.unconfirmed().map(this::howToConfirm).stream().toList()),
         job.notes().text(TRIGGER).filter(_ -> !listAgain),
         selected,
-        listed.unconfirmed());
+        listed.unconfirmed(),
+        listed.kept());
   }
 
   /** A selection is void after a spec change, which may have extended the retention. */
@@ -129,7 +135,8 @@ record SchedulePolicy(
 
   private BackupPlan report(
       JobProgress retention, Optional<String> applied, List<BackupId> pending) {
-    return report(retention, applied, pending, schedule.status().unconfirmed());
+    return report(
+        retention, applied, pending, schedule.status().unconfirmed(), schedule.status().kept());
   }
 
   /** Adds the backups to create and delete to what was decided about the retention. */
@@ -137,7 +144,8 @@ record SchedulePolicy(
       JobProgress retention,
       Optional<String> applied,
       List<BackupId> pending,
-      Optional<UnconfirmedBackup> unconfirmed) {
+      Optional<UnconfirmedBackup> unconfirmed,
+      List<BackupId> kept) {
     boolean valid = BackupPlanner.validate(observed).isEmpty();
     boolean active = valid && !schedule.spec().suspend();
     Optional<Instant> due = active ? due() : Optional.empty();
@@ -159,6 +167,9 @@ record SchedulePolicy(
               JobProgress.State.FAILED,
               BackupReason.BACKUP_UNCONFIRMED.text(),
               shown.message() + ". " + howToConfirm(unconfirmed.get()));
+    } else if (!kept.isEmpty()) {
+      shown =
+          shown.shownAs(shown.state(), shown.reason(), shown.message() + ". " + howToRelease(kept));
     }
     BackupScheduleStatus before = schedule.status();
     BackupScheduleStatus status =
@@ -175,7 +186,8 @@ record SchedulePolicy(
                 .max(Comparator.naturalOrder()),
             applied,
             pending,
-            unconfirmed);
+            unconfirmed,
+            kept);
     List<BackupWrite> writes = new ArrayList<>();
     created.map(this::creation).ifPresent(writes::add);
     if (observed.rejection().isEmpty()) {
@@ -292,6 +304,9 @@ record SchedulePolicy(
 
   private String howToConfirm(UnconfirmedBackup backup) {
     BackupKey key = schedule.metadata().key();
+    if (backup.state().isUnreadable()) {
+      return backup.describe() + ". No backup is deleted until you confirm a later one";
+    }
     return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup and read this status again. Only if %6$s has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
         .formatted(
             backup.describe(),
@@ -300,6 +315,12 @@ record SchedulePolicy(
             key.name(),
             BackupScheduleSpec.CONFIRM,
             backup.id());
+  }
+
+  private String howToRelease(List<BackupId> kept) {
+    BackupKey key = schedule.metadata().key();
+    return "The number of records dropped after %s and has recovered. Retention keeps that backup until you confirm a later one: kubectl annotate --overwrite aerospikebackupschedule %s -n %s %s=ID"
+        .formatted(kept.getLast(), key.name(), key.namespace(), BackupScheduleSpec.CONFIRM);
   }
 
   private static String describe(BackupResource.Backup backup) {

@@ -6,19 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the output of {@link JsonPrinter}, for documents that are stored in annotations. */
+/** Parses JSON, for documents that are stored in annotations and backups. */
 public final class JsonParser {
   private static final int MAX_DEPTH = 100;
+  private static final String WHITESPACE = " \t\r\n";
+  private static final String DELIMITERS = ",]}" + WHITESPACE;
   private static final String ESCAPES = "\"\\/nrtbf";
   private static final String ESCAPED = "\"\\/\n\r\t\b\f";
 
   private JsonParser() {}
 
-  /** Returns the document; empty if the text is malformed or has whitespace between tokens. */
+  /** Returns the document; empty if the text is malformed. */
   public static Optional<JsonValue> parse(String text) {
     CharBuffer in = CharBuffer.wrap(text);
     try {
-      return Optional.of(value(in, 0)).filter(_ -> in.isEmpty());
+      JsonValue document = value(in, 0);
+      skipWhitespace(in);
+      return in.isEmpty() ? Optional.of(document) : Optional.empty();
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException _) {
       return Optional.empty();
     }
@@ -26,20 +30,20 @@ public final class JsonParser {
 
   private static JsonValue value(CharBuffer in, int depth) {
     require(depth < MAX_DEPTH);
-    if (skip(in, "{")) {
+    if (skipToken(in, "{")) {
       JsonObjectBuilder object = JsonObject.build();
-      for (boolean first = true; !skip(in, "}"); first = false) {
-        require(first || skip(in, ","));
+      for (boolean first = true; !skipToken(in, "}"); first = false) {
+        require(first || skipToken(in, ","));
         String name = string(in);
-        require(skip(in, ":"));
+        require(skipToken(in, ":"));
         object.put(name, value(in, depth + 1));
       }
       return object.build();
     }
-    if (skip(in, "[")) {
+    if (skipToken(in, "[")) {
       List<JsonValue> items = new ArrayList<>();
-      while (!skip(in, "]")) {
-        require(items.isEmpty() || skip(in, ","));
+      while (!skipToken(in, "]")) {
+        require(items.isEmpty() || skipToken(in, ","));
         items.add(value(in, depth + 1));
       }
       return JsonArray.of(items);
@@ -49,7 +53,7 @@ public final class JsonParser {
 
   private static JsonValue literal(CharBuffer in) {
     int length = 0;
-    while (length < in.length() && ",]}".indexOf(in.charAt(length)) < 0) {
+    while (length < in.length() && DELIMITERS.indexOf(in.charAt(length)) < 0) {
       length++;
     }
     String token = take(in, length);
@@ -60,7 +64,7 @@ public final class JsonParser {
   }
 
   private static String string(CharBuffer in) {
-    require(skip(in, "\""));
+    require(skipToken(in, "\""));
     StringBuilder out = new StringBuilder();
     while (!skip(in, "\"")) {
       if (skip(in, "\\u")) {
@@ -72,6 +76,17 @@ public final class JsonParser {
       }
     }
     return out.toString();
+  }
+
+  private static boolean skipToken(CharBuffer in, String token) {
+    skipWhitespace(in);
+    return skip(in, token);
+  }
+
+  private static void skipWhitespace(CharBuffer in) {
+    while (!in.isEmpty() && WHITESPACE.indexOf(in.charAt(0)) >= 0) {
+      in.position(in.position() + 1);
+    }
   }
 
   private static boolean skip(CharBuffer in, String token) {

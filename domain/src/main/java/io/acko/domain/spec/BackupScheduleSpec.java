@@ -27,13 +27,19 @@ public record BackupScheduleSpec(
   /** Annotation of a schedule: the ID of a backup whose data a person has confirmed. */
   public static final String CONFIRM = "acko.io/confirm-backup";
 
+  /** The tolerated drop in records if no schedule sets a valid one. */
+  public static final int DEFAULT_MAX_RECORD_DROP_PERCENT = 33;
+
   /**
    * {@code spec.retention}. A backup that exceeds either limit is deleted, unless it is the newest.
    *
    * @param maxCount the number of complete backups to keep
    * @param maxAge {@code maxAgeDays}: the age at which a backup is deleted
+   * @param maxRecordDropPercent by how much the records of a namespace may be fewer than in an
+   *     earlier backup, before a person has to confirm the backup
    */
-  public record Retention(Optional<Integer> maxCount, Optional<Duration> maxAge) {}
+  public record Retention(
+      Optional<Integer> maxCount, Optional<Duration> maxAge, int maxRecordDropPercent) {}
 
   /** Parses a spec that has not been validated. */
   public static BackupScheduleSpec read(JsonObject spec) {
@@ -49,7 +55,12 @@ public record BackupScheduleSpec(
         spec.nonEmptyText("timeZone").orElse("UTC"),
         spec.isTrue("suspend"),
         new Retention(
-            retention.integer("maxCount"), retention.integer("maxAgeDays").map(Duration::ofDays)),
+            retention.integer("maxCount"),
+            retention.integer("maxAgeDays").map(Duration::ofDays),
+            retention
+                .integer("maxRecordDropPercent")
+                .filter(percent -> percent >= 0 && percent <= 100)
+                .orElse(DEFAULT_MAX_RECORD_DROP_PERCENT)),
         spec);
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
  *     been applied
  * @param pendingDeletions the backups that the retention has selected and not yet deleted
  * @param unconfirmed the newest backup of the cluster in the store, unless it is good
+ * @param kept the newest of the backups that stay until a later one is confirmed
  */
 public record BackupScheduleStatus(
     long observedGeneration,
@@ -28,7 +29,8 @@ public record BackupScheduleStatus(
     Optional<Instant> lastSuccessfulTime,
     Optional<String> retentionAppliedFor,
     List<BackupId> pendingDeletions,
-    Optional<UnconfirmedBackup> unconfirmed) {
+    Optional<UnconfirmedBackup> unconfirmed,
+    List<BackupId> kept) {
 
   /** The status of a schedule that has not been reconciled. */
   public static final BackupScheduleStatus NONE =
@@ -41,10 +43,12 @@ public record BackupScheduleStatus(
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
 
   public BackupScheduleStatus {
     conditions = List.copyOf(conditions);
     pendingDeletions = List.copyOf(pendingDeletions);
+    kept = List.copyOf(kept);
   }
 }

@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupScheduleSpec;
+import io.acko.domain.status.BackupState;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +31,7 @@ class RetentionPolicyTest {
   }
 
   private static JobResult.Listed listed(int... days) {
-    return new JobResult.Listed(days.length, days(days), Optional.empty());
+    return new JobResult.Listed(days.length, days(days), Optional.empty(), List.of());
   }
 
   @Test
@@ -56,16 +57,20 @@ class RetentionPolicyTest {
 
   @Test
   void countsTheBackupsThatATruncatedListLacks() {
-    JobResult.Listed truncated = new JobResult.Listed(6, days(1, 2, 3), Optional.empty());
+    JobResult.Listed truncated =
+        new JobResult.Listed(6, days(1, 2, 3), Optional.empty(), List.of());
 
     assertThat(select("{\"maxCount\":4}", truncated)).isEqualTo(days(1, 2));
   }
 
+  @Test
   void deletesNothingWhileTheNewestIsUnconfirmed() {
-    var newest = new UnconfirmedBackup(days(9).getFirst(), "NewCluster");
+    var newest = new UnconfirmedBackup(days(9).getFirst(), BackupState.NEW_CLUSTER);
 
     assertThat(
-            select("{\"maxAgeDays\":1}", new JobResult.Listed(2, days(1, 4), Optional.of(newest))))
+            select(
+                "{\"maxAgeDays\":1}",
+                new JobResult.Listed(2, days(1, 4), Optional.of(newest), List.of())))
         .isEmpty();
   }
 }

@@ -21,6 +21,13 @@ class JsonParserTest {
     assertThat(JsonParser.parse(JsonPrinter.print(document))).contains(document);
   }
 
+  @Test
+  void ignoresWhitespaceBetweenTokens() {
+    assertThat(JsonParser.parse(" {\r\n\t\"a\" : [ 1 , true\n] , \" b \" : { } }\n"))
+        .isPresent()
+        .isEqualTo(JsonParser.parse("{\"a\":[1,true],\" b \":{}}"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -29,6 +36,7 @@ class JsonParserTest {
         "{\"a\"}",
         "{\"a\":1\"b\":2}",
         "[1,]",
+        "[1 2]",
         "[\"a\"1]",
         "\"\\x\"",
         "{}x",

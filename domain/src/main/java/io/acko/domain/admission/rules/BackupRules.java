@@ -221,6 +221,13 @@ final class BackupRules {
                   "'{}' is not a positive integer",
                   "use 1 or more, or remove the field for no limit",
                   ifNotAtLeast(1).at("retention.maxCount", "retention.maxAgeDays"))
+              .forKinds(SCHEDULE),
+          ValidationRule.error(
+                  "schedule-record-drop-out-of-range",
+                  "spec.retention.maxRecordDropPercent",
+                  "'{}' is not an integer from 0 to 100",
+                  "use a percentage such as 50, or remove the field for 33",
+                  FieldCheck.ifField(field -> field.isPresent() && !field.isInRange(0, 100)))
               .forKinds(SCHEDULE));
 
   private BackupRules() {}

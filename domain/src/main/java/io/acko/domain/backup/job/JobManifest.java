@@ -9,9 +9,7 @@ import static io.acko.domain.manifest.ManifestFragments.volume;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonPrinter;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.ManifestFragments;
 import io.acko.domain.spec.BackupDestination;
@@ -19,8 +17,6 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.status.BackupStatus;
-import io.acko.domain.status.BackupSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -188,23 +184,22 @@ public final class JobManifest {
             .put("startTime", backup.startedAt().toString())
             .put("clusterName", job.cluster().name())
             .put("clusterKey", backup.servers().clusterKey())
-            .put("clusterSpec", withoutEnvValues("", backup.clusterSpec()))
+            .put("clusterSpec", StoreDecisions.withoutEnvValues("", backup.clusterSpec()))
             .build();
     Map<String, String> input = input(backup.servers(), backup.namespaces());
     input.put("ID_PREFIX", BackupId.prefix(backup.startedAt(), backup.backupName()));
     input.put("OWNER_FILE", ownerFile(backup.scheduleName().orElse(job.owner().uid().text())));
 
-    JobTask.Lineage lineage = backup.lineage();
-    Optional<BackupStatus> restore = lineage.restore();
+    var lineage = backup.origin();
+    var restore = backup.restore();
     Map<String, String> manifest = new TreeMap<>();
     manifest.put("SOURCE", JsonPrinter.print(source));
     manifest.put("CLUSTER_UID", lineage.clusterUid().text());
     manifest.put("NO_LOSS_SINCE", lineage.noLossSince().toString());
     manifest.put("CACHES", String.join(" ", lineage.caches()));
-    manifest.put("RESTORED_ID", text(restore.flatMap(BackupStatus::backup).map(BackupSummary::id)));
+    manifest.put("RESTORED_ID", text(restore.map(one -> one.backup())));
     manifest.put(
-        "RESTORED_AT",
-        restore.flatMap(BackupStatus::startTime).map(time -> BackupId.prefix(time, "")).orElse(""));
+        "RESTORED_AT", restore.map(one -> BackupId.prefix(one.startedAt(), "")).orElse(""));
     return List.of(
         rclone("check-store", JobScripts.PREPARE, input),
         absctl("back-up", JobScripts.BACK_UP, input),
@@ -232,19 +227,6 @@ public final class JobManifest {
             servers.clusterKey(),
             "NAMESPACES",
             String.join(" ", namespaces)));
-  }
-
-  /** A variable can hold a password, and more people may read the store than the spec. */
-  private static JsonValue withoutEnvValues(String field, JsonValue value) {
-    if (value instanceof JsonArray list) {
-      return JsonArray.of(list.items().stream().map(one -> withoutEnvValues(field, one)).toList());
-    }
-    if (value instanceof JsonObject object) {
-      JsonObjectBuilder copy = JsonObject.build();
-      object.entries().forEach((name, child) -> copy.put(name, withoutEnvValues(name, child)));
-      return field.equals("env") ? copy.build().without("value") : copy.build();
-    }
-    return value;
   }
 
   private JsonObject server(

@@ -36,8 +36,13 @@ public sealed interface JobResult {
    *
    * @param completeCount their number, including those that are not listed
    * @param unconfirmed the newest backup of the cluster, unless it is good
+   * @param kept the newest of the backups that stay until a later one is confirmed
    */
-  record Listed(int completeCount, List<BackupId> complete, Optional<UnconfirmedBackup> unconfirmed)
+  record Listed(
+      int completeCount,
+      List<BackupId> complete,
+      Optional<UnconfirmedBackup> unconfirmed,
+      List<BackupId> kept)
       implements JobResult {}
 
   /**
@@ -48,8 +53,8 @@ public sealed interface JobResult {
    */
   record Described(int count, List<List<String>> rows) implements JobResult {}
 
-  /** None of the backups is in the store any more. */
-  record Deleted() implements JobResult {}
+  /** The backups are deleted, except those that a change in the store has made necessary. */
+  record Deleted(List<BackupId> skipped) implements JobResult {}
 
   /** The attempt failed. The reason says whether another attempt can succeed. */
   record Failed(Failure failure) implements JobResult {}

@@ -218,14 +218,15 @@ public final class JobResults {
                 report.list("complete").texts().stream()
                     .map(id -> BackupId.parse(id).orElseThrow())
                     .toList(),
-                UnconfirmedBackup.parse(text(report, "unconfirmed")));
+                UnconfirmedBackup.parse(text(report, "unconfirmed")),
+                List.of());
         case "Described" ->
             new JobResult.Described(
                 report.integer("count").orElseThrow(),
                 report.list("rows").texts().stream()
                     .map(row -> List.of(row.split(" ", -1)))
                     .toList());
-        case "Deleted" -> new JobResult.Deleted();
+        case "Deleted" -> new JobResult.Deleted(List.of());
         default -> throw new NoSuchElementException();
       };
     } catch (NoSuchElementException | NumberFormatException _) {

@@ -1,10 +1,10 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.backup.store.BackupHistory;
+import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.RestoreSpec;
-import io.acko.domain.spec.Uid;
-import io.acko.domain.status.BackupStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,21 +24,12 @@ public sealed interface JobTask {
   record Servers(List<Node> nodes, String clusterKey, String image) {}
 
   /**
-   * What a backup needs to decide whether it continues the previous one in the store (ADR 0092).
-   *
-   * @param noLossSince changes with each loss of records
-   * @param restore the last restore of a whole backup that the cluster has completed since then
-   * @param caches the namespaces whose number of records may drop
-   */
-  record Lineage(
-      Uid clusterUid, Instant noLossSince, Optional<BackupStatus> restore, List<String> caches) {}
-
-  /**
    * Backs up namespaces into a new directory, validates the files and writes the manifest. Ends
    * with {@link JobResult.BackedUp}.
    *
    * @param backupName the name of the AerospikeBackup
    * @param scheduleName the schedule whose retention may delete the backup
+   * @param restore the last restore of a whole backup since the last loss of records
    * @param clusterSpec the spec to record in the manifest
    */
   record Backup(
@@ -47,7 +38,8 @@ public sealed interface JobTask {
       Instant startedAt,
       Servers servers,
       List<String> namespaces,
-      Lineage lineage,
+      BackupOrigin origin,
+      Optional<BackupHistory.Restore> restore,
       JsonObject clusterSpec)
       implements JobTask {
     public Backup {

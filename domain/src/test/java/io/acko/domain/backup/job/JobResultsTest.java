@@ -54,7 +54,7 @@ class JobResultsTest {
   @Test
   void resultOfThePodOutweighsTheDeadline() {
     assertThat(result(job("Failed", "DeadlineExceeded"), succeeded("{\"result\":\"Deleted\"}")))
-        .contains(new JobResult.Deleted());
+        .contains(new JobResult.Deleted(List.of()));
   }
 
   @ParameterizedTest

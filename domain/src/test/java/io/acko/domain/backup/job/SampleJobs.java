@@ -1,5 +1,6 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
@@ -25,8 +26,8 @@ public final class SampleJobs {
           Optional.empty());
   public static final BackupDestination PVC = new BackupDestination.Pvc("backups", "");
 
-  public static final JobTask.Lineage LINEAGE =
-      new JobTask.Lineage(new Uid("first"), Instant.EPOCH, Optional.empty(), List.of());
+  public static final BackupOrigin ORIGIN =
+      new BackupOrigin(new Uid("first"), Instant.EPOCH, 33, List.of());
   private static final List<String> NAMESPACES = List.of("test", "cache");
   private static final List<JobTask.Node> NODES = List.of(new JobTask.Node("demo-0-0", 3000));
 
@@ -43,7 +44,7 @@ public final class SampleJobs {
   /** Returns a backup of the namespaces {@code test} and {@code cache} on a day of January. */
   public static JobTask.Backup backup(
       String schedule, int day, List<JobTask.Node> nodes, String key, JsonObject spec) {
-    return backup(schedule, day, nodes, key, spec, LINEAGE);
+    return backup(schedule, day, nodes, key, spec, ORIGIN);
   }
 
   public static JobTask.Backup backup(
@@ -52,14 +53,15 @@ public final class SampleJobs {
       List<JobTask.Node> nodes,
       String key,
       JsonObject spec,
-      JobTask.Lineage lineage) {
+      BackupOrigin origin) {
     return new JobTask.Backup(
         schedule + "-" + day,
         Optional.of(schedule),
         Instant.parse("2026-01-%02dT00:00:00Z".formatted(day)),
         servers(nodes, key),
         NAMESPACES,
-        lineage,
+        origin,
+        Optional.empty(),
         spec);
   }
 

@@ -12,6 +12,7 @@ import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedJob;
@@ -23,6 +24,7 @@ import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +44,8 @@ final class ListBackupsCommand extends StoreCommand {
   /** Removes the Job of an interrupted command. */
   private static final JsonObject CLEANUP =
       JsonObject.of("spec", JsonObject.of("ttlSecondsAfterFinished", JsonValue.of(60)));
+
+  private static final List<String> COLUMNS = List.of("id", "cluster", "state", "line", "records");
 
   @Parameters(paramLabel = "NAME", description = "Name of the cluster, which need not exist.")
   private String name = "";
@@ -98,13 +102,23 @@ final class ListBackupsCommand extends StoreCommand {
 
   private int print(List<List<String>> rows, BackupDestination store) {
     out().println(rows.size() + " complete backups in " + store.url());
-    rows.addFirst(List.of("id", "cluster", "state", "line", "records"));
+    rows.addFirst(COLUMNS);
     // Wrapping would break the IDs, which are there to be copied.
     new TextWriter(out(), Short.MAX_VALUE).table("", rows);
     return confirm
-        .filter(id -> rows.stream().noneMatch(row -> row.containsAll(List.of(id, "Good"))))
-        .map(id -> fail(id + " was not confirmed: it is not a backup of this cluster"))
+        .filter(id -> rows.stream().noneMatch(row -> row.getFirst().equals(id) && isGood(row)))
+        .map(
+            id ->
+                fail(
+                    id
+                        + " was not confirmed: it is not a readable backup of this cluster, or it is superseded"))
         .orElse(0);
+  }
+
+  private static boolean isGood(List<String> row) {
+    return ApiEnum.parse(BackupState.values(), row.get(COLUMNS.indexOf("state")))
+        .filter(BackupState::isGood)
+        .isPresent();
   }
 
   private JobResult run(JobRepository jobs, BackupJob job) {

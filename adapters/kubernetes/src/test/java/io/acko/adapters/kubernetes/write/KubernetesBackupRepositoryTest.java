@@ -199,7 +199,8 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
             Optional.of(time.plusSeconds(2)),
             Optional.of("hash"),
             List.of(new BackupId("20260131T020000Z-a-b")),
-            Optional.empty());
+            Optional.empty(),
+            List.of(new BackupId("20260130T020000Z-a-b")));
 
     assertThat(stored.status()).isEqualTo(BackupScheduleStatus.NONE);
     repository()

@@ -104,7 +104,8 @@ class BackupScheduleGaugesTest {
             Optional.of(last),
             Optional.empty(),
             List.of(),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   private static double hours(int hours) {

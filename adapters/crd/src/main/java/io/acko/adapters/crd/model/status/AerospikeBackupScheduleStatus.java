@@ -38,7 +38,10 @@ public record AerospikeBackupScheduleStatus(
             "IDs of the backups that the retention has selected and not yet deleted.")
         List<String> pendingDeletions,
     @JsonPropertyDescription("ID and state of the newest backup, if a person has to confirm it.")
-        Optional<String> unconfirmedBackup) {
+        Optional<String> unconfirmedBackup,
+    @JsonPropertyDescription(
+            "IDs of the last backups from before a drop in records that has recovered; at most the newest five. They stay until a later backup is confirmed.")
+        List<String> keptBackups) {
 
   /** Converts a domain value. */
   public static AerospikeBackupScheduleStatus of(BackupScheduleStatus status) {
@@ -53,7 +56,8 @@ public record AerospikeBackupScheduleStatus(
         status.lastSuccessfulTime(),
         status.retentionAppliedFor(),
         status.pendingDeletions().stream().map(BackupId::text).toList(),
-        status.unconfirmed().map(UnconfirmedBackup::text));
+        status.unconfirmed().map(UnconfirmedBackup::text),
+        status.kept().stream().map(BackupId::text).toList());
   }
 
   /**
@@ -69,6 +73,7 @@ public record AerospikeBackupScheduleStatus(
         lastSuccessfulTime,
         retentionAppliedFor,
         pendingDeletions.stream().flatMap(id -> BackupId.parse(id).stream()).toList(),
-        unconfirmedBackup.flatMap(UnconfirmedBackup::parse));
+        unconfirmedBackup.flatMap(UnconfirmedBackup::parse),
+        keptBackups.stream().flatMap(id -> BackupId.parse(id).stream()).toList());
   }
 }

@@ -1,0 +1,287 @@
+package io.acko.domain.backup.store;
+
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.BackupState;
+import io.acko.domain.status.UnconfirmedBackup;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The backups of one cluster in a store, with their states (ADR 0092). An unreadable backup of an
+ * unknown cluster belongs to every history.
+ */
+public final class BackupHistory {
+
+  /** A restore of a whole backup that a cluster has completed since its last loss. */
+  public record Restore(BackupId backup, Instant startedAt) {}
+
+  /** Oldest first. */
+  private final List<StoredBackup> past;
+
+  /** These have the state in their manifest. Their place among the others is unknown. */
+  private final List<StoredBackup> future;
+
+  /** The newest backup that a person has confirmed. Retention may have deleted it. */
+  private final Optional<BackupId> confirmed;
+
+  private BackupHistory(List<StoredBackup> stored, Instant now) {
+    this.future = stored.stream().filter(one -> StoredBackup.isInFuture(one.id(), now)).toList();
+    List<StoredBackup> dated = stored.subList(0, stored.size() - future.size());
+    this.confirmed =
+        dated.stream()
+            .flatMap(one -> one.confirmed().stream())
+            .filter(id -> !StoredBackup.isInFuture(id, now))
+            .max(Comparator.naturalOrder());
+    Set<BackupId> kept = named(stored, BackupLineage::kept);
+    Set<BackupId> superseded = named(stored, BackupLineage::superseded);
+    this.past = dated.stream().map(one -> one.withState(state(one, kept, superseded))).toList();
+  }
+
+  /** Reads the history of a cluster. */
+  public static BackupHistory of(StoreContents contents, ClusterKey cluster, Instant now) {
+    return of(read(contents), Optional.of(cluster), now);
+  }
+
+  private static BackupHistory of(
+      List<StoredBackup> all, Optional<ClusterKey> cluster, Instant now) {
+    return new BackupHistory(
+        all.stream()
+            .filter(one -> one.cluster().isEmpty() || one.cluster().equals(cluster))
+            .toList(),
+        now);
+  }
+
+  /** Returns the backups of all clusters, oldest first. */
+  public static List<StoredBackup> ofAllClusters(StoreContents contents, Instant now) {
+    List<StoredBackup> all = read(contents);
+    return all.stream()
+        .map(StoredBackup::cluster)
+        .distinct()
+        .flatMap(cluster -> of(all, cluster, now).backups().stream())
+        .distinct()
+        .sorted(Comparator.comparing(StoredBackup::id))
+        .toList();
+  }
+
+  private static List<StoredBackup> read(StoreContents contents) {
+    return contents.directories().stream()
+        .filter(contents::isBackup)
+        .map(id -> StoredBackup.read(contents, id))
+        .toList();
+  }
+
+  private static Set<BackupId> named(
+      List<StoredBackup> backups, Function<BackupLineage, List<BackupId>> list) {
+    return backups.stream()
+        .flatMap(one -> one.manifest().stream())
+        .flatMap(manifest -> list.apply(manifest.lineage()).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Applies the later confirmations and recoveries to the state that a backup has stored. */
+  private BackupState state(StoredBackup backup, Set<BackupId> kept, Set<BackupId> superseded) {
+    BackupState stored = backup.state();
+    if (stored.isUnreadable()) {
+      return stored;
+    }
+    boolean predatesConfirmation =
+        backup.confirmed().map(this::isSettled).orElse(confirmed.isPresent());
+    if (predatesConfirmation && isSettled(backup.id())) {
+      return stored.isGood() ? BackupState.GOOD : BackupState.SUPERSEDED;
+    }
+    boolean isConfirmed = confirmed.equals(Optional.of(backup.id()));
+    if (!isConfirmed && !stored.isGood()) {
+      return superseded.contains(backup.id()) ? BackupState.SUPERSEDED : stored;
+    }
+    if (!isConfirmed && predatesConfirmation) {
+      return BackupState.DIVERGED;
+    }
+    return kept.contains(backup.id()) ? BackupState.KEPT : BackupState.GOOD;
+  }
+
+  /** Returns whether a person has confirmed a later backup. */
+  private boolean isSettled(BackupId id) {
+    return confirmed.isPresent() && id.compareTo(confirmed.get()) < 0;
+  }
+
+  /** Returns the backups, oldest first. */
+  public List<StoredBackup> backups() {
+    return Stream.concat(
+            past.stream(), future.stream().map(one -> one.withState(BackupState.DATED_IN_FUTURE)))
+        .toList();
+  }
+
+  /** Returns the backups in a state, oldest first. */
+  public List<BackupId> inState(BackupState state) {
+    return backups().stream().filter(one -> one.state() == state).map(StoredBackup::id).toList();
+  }
+
+  /** Returns the newest backup whose data is taken to be right. */
+  public Optional<StoredBackup> lastGood() {
+    return past.reversed().stream().filter(one -> one.state().isGood()).findFirst();
+  }
+
+  /**
+   * Returns the backup for a restore that names none: the last good one, or a newer unreadable one.
+   * That restore fails, because an older backup would lose data without notice.
+   */
+  public Optional<StoredBackup> toRestore() {
+    return past.reversed().stream()
+        .filter(one -> one.state().isGood() || one.state().isUnreadable())
+        .findFirst();
+  }
+
+  /** Returns the newest backup, unless it is good. */
+  public Optional<UnconfirmedBackup> unconfirmed() {
+    if (past.isEmpty() || past.getLast().state().isGood()) {
+      return Optional.empty();
+    }
+    return Optional.of(new UnconfirmedBackup(past.getLast().id(), past.getLast().state()));
+  }
+
+  /** Compares a new backup with those in the store. */
+  public BackupLineage lineageOf(BackupOrigin origin, BackupData data, Optional<Restore> restore) {
+    boolean restored = restore.isPresent() && isOfLastGood(restore.get());
+    Optional<StoredBackup> previous = restored ? lastGood() : newest();
+    BackupState state =
+        previous.map(one -> stateAfter(one, restored, origin, data)).orElse(BackupState.GOOD);
+    String line =
+        previous
+            .flatMap(StoredBackup::manifest)
+            .filter(one -> restored || one.origin().clusterUid().equals(origin.clusterUid()))
+            .map(one -> one.lineage().line())
+            .orElse(origin.clusterUid().text());
+
+    List<BackupId> kept = new ArrayList<>(inState(BackupState.KEPT));
+    List<BackupId> superseded = new ArrayList<>(inState(BackupState.SUPERSEDED));
+    superseded.removeIf(this::isSettled);
+    List<BackupId> dip =
+        past.reversed().stream()
+            .takeWhile(one -> one.state() == BackupState.RECORDS_DROPPED)
+            .map(StoredBackup::id)
+            .toList();
+    if (state.isGood() && !restored && !dip.isEmpty()) {
+      lastGood().map(StoredBackup::id).ifPresent(kept::add);
+      superseded.addAll(dip.reversed());
+    }
+    return new BackupLineage(
+        state, line, previous.map(StoredBackup::id), confirmed, kept, superseded);
+  }
+
+  /** A wrong clock must not make a backup the first one, which is good without a comparison. */
+  private Optional<StoredBackup> newest() {
+    return Stream.concat(past.reversed().stream(), future.reversed().stream()).findFirst();
+  }
+
+  /** Only the first backup after a restore continues the restored one. */
+  private boolean isOfLastGood(Restore restore) {
+    return lastGood().map(StoredBackup::id).equals(Optional.of(restore.backup()))
+        && past.getLast().id().startedAt().isBefore(restore.startedAt());
+  }
+
+  private BackupState stateAfter(
+      StoredBackup previous, boolean restored, BackupOrigin origin, BackupData data) {
+    if (previous.manifest().isEmpty()) {
+      return BackupState.PREVIOUS_UNREADABLE;
+    }
+    Optional<BackupState> interruption = interruption(previous.manifest().get().origin(), origin);
+    if (!restored && interruption.isPresent()) {
+      return interruption.get();
+    }
+    if (!isUninterrupted(previous.state())) {
+      return previous.state();
+    }
+    return hasDropped(references(), origin, data) ? BackupState.RECORDS_DROPPED : BackupState.GOOD;
+  }
+
+  private static Optional<BackupState> interruption(BackupOrigin earlier, BackupOrigin later) {
+    if (!earlier.clusterUid().equals(later.clusterUid())) {
+      return Optional.of(BackupState.NEW_CLUSTER);
+    }
+    if (!earlier.noLossSince().equals(later.noLossSince())) {
+      return Optional.of(BackupState.LOSS_REPORTED);
+    }
+    return Optional.empty();
+  }
+
+  /** Only a drop in records can end without a person. */
+  private static boolean isUninterrupted(BackupState state) {
+    return state.isGood() || state == BackupState.RECORDS_DROPPED;
+  }
+
+  /**
+   * Returns every backup that a new good one could replace, except those that a confirmation has
+   * given up. A comparison with only the previous one would miss a gradual loss.
+   */
+  private List<StoredBackup> references() {
+    return Stream.concat(
+            past.stream()
+                .filter(one -> !isSettled(one.id()))
+                .filter(
+                    one -> isUninterrupted(one.state()) || one.state() == BackupState.SUPERSEDED),
+            future.stream()
+                .filter(one -> isUninterrupted(one.state()) && one.confirmed().equals(confirmed)))
+        .toList();
+  }
+
+  private static boolean hasDropped(
+      List<StoredBackup> references, BackupOrigin origin, BackupData data) {
+    return references.stream()
+        .flatMap(one -> one.manifest().stream())
+        .anyMatch(earlier -> origin.hasDropped(earlier.data(), data));
+  }
+
+  /**
+   * Returns the writes that confirm a backup and the later ones that continue it. There are none if
+   * it is not in this history, is unreadable or superseded, or if it or a later one is confirmed.
+   * The newest comes first, so that an interruption does not make the last good backup an older
+   * one.
+   */
+  public List<StoreOperation> confirm(BackupId id) {
+    List<StoredBackup> from = past.stream().dropWhile(one -> !one.id().equals(id)).toList();
+    if (from.isEmpty() || isSettled(id) || confirmed.equals(Optional.of(id))) {
+      return List.of();
+    }
+    BackupState state = from.getFirst().state();
+    if (state.isUnreadable() || state == BackupState.SUPERSEDED) {
+      return List.of();
+    }
+    List<StoredBackup> good =
+        state.isGood()
+            ? from.stream().filter(one -> one.state().isGood()).toList()
+            : continuation(from);
+    return good.reversed().stream()
+        .<StoreOperation>map(
+            one ->
+                new StoreOperation.WriteFile(
+                    StoreLayout.path(one.id(), StoreLayout.CONFIRMED_PREFIX + id), id + "\n"))
+        .toList();
+  }
+
+  /** Returns the first backup, and the next ones that would be good if it had been. */
+  private static List<StoredBackup> continuation(List<StoredBackup> backups) {
+    List<StoredBackup> chain = new ArrayList<>(backups.subList(0, 1));
+    for (StoredBackup next : backups.subList(1, backups.size())) {
+      if (next.manifest().isEmpty() || !continues(chain, next.manifest().get())) {
+        break;
+      }
+      chain.add(next);
+    }
+    return chain;
+  }
+
+  private static boolean continues(List<StoredBackup> chain, BackupManifest next) {
+    StoredBackup last = chain.getLast();
+    return next.lineage().previous().filter(id -> id.compareTo(last.id()) >= 0).isPresent()
+        && interruption(last.manifest().orElseThrow().origin(), next.origin()).isEmpty()
+        && !hasDropped(chain, next.origin(), next.data());
+  }
+}

@@ -1,0 +1,28 @@
+package io.acko.domain.backup.store;
+
+import io.acko.domain.spec.Uid;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What the operator knew of a cluster when its backup started.
+ *
+ * @param noLossSince changes with each loss of records
+ * @param maxDropPercent by how much the records of a namespace may be fewer than in an earlier
+ *     backup
+ * @param caches the namespaces whose number of records may drop without limit
+ */
+public record BackupOrigin(
+    Uid clusterUid, Instant noLossSince, int maxDropPercent, List<String> caches) {
+
+  public BackupOrigin {
+    caches = List.copyOf(caches);
+  }
+
+  /** Returns whether a namespace has lost more records than is tolerated. */
+  boolean hasDropped(BackupData earlier, BackupData later) {
+    return earlier.namespaces().stream()
+        .filter(one -> !caches.contains(one.name()))
+        .anyMatch(one -> 100 * later.records(one.name()) < (100 - maxDropPercent) * one.records());
+  }
+}

@@ -1,0 +1,24 @@
+package io.acko.domain.backup.store;
+
+import io.acko.domain.spec.BackupId;
+
+/**
+ * A change to a store. Paths are relative to its prefix. The operations of a list must be performed
+ * in order, and none after one has failed.
+ */
+public sealed interface StoreOperation {
+
+  /**
+   * Writes a file as a whole or not at all. The other files of its directory must be durable first.
+   */
+  record WriteFile(String path, String text) implements StoreOperation {}
+
+  /** Deletes a file that was listed. */
+  record DeleteFile(String path) implements StoreOperation {}
+
+  /**
+   * Deletes a directory that has no manifest. Its owner file goes last, so that an interrupted
+   * deletion can be repeated.
+   */
+  record RemoveDirectory(BackupId id) implements StoreOperation {}
+}

@@ -1,0 +1,68 @@
+package io.acko.domain.backup.store;
+
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.BackupState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A backup in a store.
+ *
+ * @param cluster empty if neither the manifest nor an owner file names it
+ * @param manifest empty if it is unreadable
+ * @param confirmed the newest confirmation that this backup has taken into account
+ */
+public record StoredBackup(
+    BackupId id,
+    Optional<ClusterKey> cluster,
+    BackupState state,
+    Optional<BackupManifest> manifest,
+    Optional<BackupId> confirmed) {
+
+  /** How far the clock of the operator may be ahead of that of a Job. */
+  private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+  /** Reads one directory. {@link BackupHistory} adds what other backups change about its state. */
+  public static StoredBackup read(StoreContents contents, BackupId id) {
+    List<String> files = contents.names(id);
+    return switch (BackupManifest.parse(contents.manifest(id).orElse(""))) {
+      case BackupManifest.Intact(BackupManifest manifest) -> readable(id, manifest, files);
+      case BackupManifest.Unreadable(BackupState state) ->
+          new StoredBackup(
+              id,
+              files.stream().flatMap(file -> StoreLayout.clusterOf(file).stream()).findFirst(),
+              state,
+              Optional.empty(),
+              Optional.empty());
+    };
+  }
+
+  private static StoredBackup readable(BackupId id, BackupManifest manifest, List<String> files) {
+    List<BackupId> confirmations =
+        files.stream()
+            .filter(file -> file.startsWith(StoreLayout.CONFIRMED_PREFIX))
+            .map(file -> file.substring(StoreLayout.CONFIRMED_PREFIX.length()))
+            .flatMap(text -> BackupId.parse(text).stream())
+            .toList();
+    return new StoredBackup(
+        id,
+        Optional.of(manifest.cluster()),
+        confirmations.isEmpty() ? manifest.lineage().state() : BackupState.GOOD,
+        Optional.of(manifest),
+        Stream.concat(confirmations.stream(), manifest.lineage().confirmed().stream())
+            .max(Comparator.naturalOrder()));
+  }
+
+  static boolean isInFuture(BackupId id, Instant now) {
+    return id.startedAt().isAfter(now.plus(CLOCK_SKEW));
+  }
+
+  StoredBackup withState(BackupState other) {
+    return new StoredBackup(id, cluster, other, manifest, confirmed);
+  }
+}

@@ -1,0 +1,40 @@
+package io.acko.domain.status;
+
+import io.acko.domain.json.ApiEnum;
+
+/** Whether a backup in a store may be restored without being named, and replace others. */
+public enum BackupState implements ApiEnum {
+  GOOD("it continues a good backup, or was confirmed"),
+  KEPT("it is the last one from before a drop in records that has recovered"),
+  SUPERSEDED("a later backup was confirmed, or has recovered from its drop in records"),
+  NEW_CLUSTER("the cluster was created again and has not restored the last good backup"),
+  LOSS_REPORTED("the cluster may have lost records since the last good backup"),
+  RECORDS_DROPPED(
+      "a namespace has fewer records than in an earlier backup, by more than the schedule's retention.maxRecordDropPercent"),
+  PREVIOUS_UNREADABLE("the manifest of an earlier backup could not be read for comparison"),
+  DIVERGED("it continues an older backup than the one that was confirmed"),
+  DAMAGED("its manifest is missing or does not match its own checksum"),
+  NEWER_FORMAT("its manifest has a format that only a newer operator can read"),
+  DATED_IN_FUTURE("it is dated in the future");
+
+  private final String cause;
+
+  BackupState(String cause) {
+    this.cause = cause;
+  }
+
+  /** Returns why a backup has this state, as a clause that can follow "because". */
+  public String cause() {
+    return cause;
+  }
+
+  /** Returns whether the data of the backup is taken to be right. */
+  public boolean isGood() {
+    return this == GOOD || this == KEPT;
+  }
+
+  /** Returns whether nothing is known about the data of the backup. */
+  public boolean isUnreadable() {
+    return this == DAMAGED || this == NEWER_FORMAT;
+  }
+}
