@@ -3,142 +3,23 @@ package io.acko.domain.manifest;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
+import java.util.Map;
 
 /** The script of the init container that writes {@code aerospike.conf}. */
 final class InitContainerScript {
 
   /** Copies the configuration and fills in the pod's addresses, name and node ID. */
   static final String TEXT =
-      """
-      #!/usr/bin/env bash
-      # Writes aerospike.conf for the server, with this pod's addresses and name filled in.
-      set -euo pipefail
-
-      # A new node that reached no member would form a cluster of its own and accept writes.
-      reaches_cluster() {
-        local members member
-        members=$(cat /configmap/MEMBERS_KEY 2>/dev/null) || return 0
-        for member in $members; do
-          if [ "${member%%.*}" = "${POD_NAME:-}" ]; then return 0; fi
-        done
-        for member in $members; do
-          if timeout 3 bash -c ": <>/dev/tcp/$member" 2>/dev/null; then return 0; fi
-        done
-        return 1
-      }
-      until reaches_cluster; do
-        echo "aerospike-init: no member answers on its heartbeat port;" \\
-          "check DNS and the network policies"
-        sleep 2
-        SECONDS=0
-      done
-
-      # The kubelet swaps a symlink on updates. Resolve it once, so that file and hash match.
-      source_file=$(readlink -f /configmap/aerospike.conf)
-      target_file=/etc/aerospike/aerospike.conf
-
-      if [ ! -f "$source_file" ]; then
-        echo "aerospike-init: $source_file is missing" >&2
-        exit 1
-      fi
-
-      # The node ID is derived from CLUSTER-RACK-ORDINAL, so a recreated pod keeps it.
-      NODE_ID=""
-      if [[ "${POD_NAME:-}" =~ -([0-9]+)-([0-9]+)$ ]]; then
-        NODE_ID=$(printf 'NODE_ID_FORMAT' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}")
-        read -ra paired <<< "${NODE_IDS:-}"
-        NODE_ID=${paired[BASH_REMATCH[2]]:-$NODE_ID}
-      fi
-
-      text=$(cat "$source_file")
-      seal=$(cat "${source_file%/*}/HASH_KEY" || true)
-      hash=${seal%% *}
-      # A manually edited file reports its own digest, which matches no spec.
-      if [ -n "$seal" ] && digest=$(sha256sum < "$source_file") &&
-        [ "${digest:0:16}" != "${seal##* }" ]; then
-        hash=${digest:0:16}
-      fi
-
-      # The image's tag may not tell the version, and a server of 8.0 rejects the admin section.
-      if [[ -n ${ADMIN_PORT:-} && $text != *$'\\n\\tadmin {'* ]] &&
-        version=$(/usr/bin/asd --version) && [[ $version != *'build 8.0.'* ]]; then
-        section=$'network {\\n'
-        printf -v admin '\\tadmin {\\n\\t\\taddress MY_POD_IP\\n\\t\\tport %s\\n\\t}\\n' "$ADMIN_PORT"
-        text=$'\\n'$text
-        text=${text/$'\\n'"$section"/$'\\n'"$section$admin"}
-        text=${text:1}
-      fi
-
-      # fill NAME VALUE: replaces NAME where it is a whole word.
-      edge='[^[:alnum:]_]'
-      fill() {
-        while [[ "$text" =~ (^|$edge)$1($|$edge) ]]; do
-          text="${text/"${BASH_REMATCH[0]}"/"${BASH_REMATCH[1]}$2${BASH_REMATCH[2]}"}"
-        done
-      }
-
-      # The server supports only IPv4, which may come second in a dual-stack cluster.
-      ipv4='(^|,)([0-9.]+)($|,)'
-      if [[ "${POD_IPS:-}" =~ $ipv4 ]]; then POD_IP=${BASH_REMATCH[2]}; fi
-      if [[ "${NODE_IPS:-}" =~ $ipv4 ]]; then NODE_IP=${BASH_REMATCH[2]}; fi
-
-      for name in POD_IP POD_NAME NODE_IP NODE_ID; do
-        value="${!name:-}"
-        if [ -n "$value" ]; then
-          fill "MY_$name" "$value"
-        fi
-      done
-
-      # A machine that was restarted or replaced under the same name may have another address.
-      boot_id=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null || true)
-      recorded=""
-      while read -r name pairs; do
-        if [ "$name" = "${POD_NAME:-}" ]; then recorded+=" $pairs"; fi
-      done <<< "$(cat "${source_file%/*}/POD_ADDRESSES_KEY" 2>/dev/null || true)"
-      while read -r name boot pairs; do
-        if [ "$name" = "${NODE_NAME:-}" ] && [[ $boot == - || $boot == "$boot_id" ]]; then
-          recorded+=" $pairs"
-        fi
-      done <<< "$(cat "${source_file%/*}/NODE_ADDRESSES_KEY" 2>/dev/null || true)"
-
-      # The operator annotates the pod with its access addresses; the downward API exposes them.
-      # The recorded ones may be older, so they are used only if the operator does not respond.
-      addresses_file=/advertised/addresses
-      operator_timeout=TIMEOUT_SECONDS
-      awaited="(^|$edge)(MY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT))($|$edge)"
-      unfilled=$text
-      addresses=""
-      while [[ "$text" =~ $awaited ]]; do
-        if [ ! -d "${addresses_file%/*}" ]; then
-          echo "aerospike-init: this pod predates its configuration; delete the pod" >&2
-          exit 1
-        fi
-        addresses=$(cat "$addresses_file" 2>/dev/null || true)
-        if [ -z "$addresses" ] && ((SECONDS >= operator_timeout)); then addresses=$recorded; fi
-        text=$unfilled
-        for pair in $addresses; do
-          fill "${pair%%=*}" "${pair#*=}"
-        done
-        if [[ "$text" =~ $awaited ]]; then
-          echo "aerospike-init: waiting for the operator to provide ${BASH_REMATCH[2]}," \\
-            "see the status of the AerospikeCluster"
-          sleep 2
-        fi
-      done
-      printf '%s\\n' "$text" > "$target_file"
-      # The operator reads this from the pod status. A failure here must not block the server.
-      report=$hash
-      for pair in $addresses; do report+=" $pair"; done
-      printf '%s' "$report" > /dev/termination-log || true
-      echo "aerospike-init: wrote $target_file"
-      """
-          .replace("POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES)
-          .replace("NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES)
-          .replace("TIMEOUT_SECONDS", String.valueOf(StartupFiles.OPERATOR_TIMEOUT.toSeconds()))
-          .replace("ADMIN_PORT", AdminPort.VARIABLE)
-          .replace("MEMBERS_KEY", StartupFiles.MEMBERS)
-          .replace("HASH_KEY", ConfigHash.KEY)
-          .replace("NODE_ID_FORMAT", AerospikeNodeId.FORMAT);
+      ShellScript.load(InitContainerScript.class, "aerospike-init.sh")
+          .render(
+              Map.of(
+                  "POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES,
+                  "NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES,
+                  "TIMEOUT_SECONDS", StartupFiles.OPERATOR_TIMEOUT.toSeconds(),
+                  "ADMIN_PORT_VARIABLE", AdminPort.VARIABLE,
+                  "MEMBERS_KEY", StartupFiles.MEMBERS,
+                  "HASH_KEY", ConfigHash.KEY,
+                  "NODE_ID_FORMAT", AerospikeNodeId.FORMAT));
 
   private InitContainerScript() {}
 }

@@ -34,11 +34,7 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
 
   /** If a directory cannot be created, the server reports it. {@code $0} is the server's user. */
   private static final String SCRIPT =
-      """
-      for path in "$@"; do
-        [ -d "$path" ] || { mkdir -p -- "$path" && chown -- "$0" "$path"; } || true
-      done
-      """;
+      ShellScript.load(ServerDirectories.class, "create-directories.sh").render();
 
   /**
    * Returns the command that creates directories on the user's volumes; empty if there are none.

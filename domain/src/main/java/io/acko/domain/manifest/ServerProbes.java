@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings.Probes;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -26,23 +27,7 @@ public final class ServerProbes {
    * Defines {@code info}, which sends a request and stores the response in {@code value}. It exits
    * with 1 after a timeout, and with 2 if the server closes the connection.
    */
-  private static final String INFO =
-      """
-      export LC_ALL=C
-      port=$1
-      info() {
-        local length line status
-        printf -v length '\\\\x%02x' $((${#1} + 1))
-        printf "\\2\\1\\0\\0\\0\\0\\0$length%s\\n" "$1" >&3
-        while true; do
-          IFS= read -r -t READ_TIMEOUT line <&3 || { status=$?; break; }
-          [[ $line == *"$1"$'\\t'* ]] && value=${line##*$'\\t'} && return
-        done
-        echo "no response to $1"
-        exit $((status > 128 ? 1 : 2))
-      }
-      exec 3<>"/dev/tcp/127.0.0.1/$port" || exit 1
-      """;
+  private static final ShellScript INFO = ShellScript.load(ServerProbes.class, "info.sh");
 
   /**
    * A server is hung if a request waits while none of its threads runs, waits for a CPU (state R)
@@ -54,33 +39,7 @@ public final class ServerProbes {
    * start a process or open a socket knows nothing, and passes.
    */
   private static final String LIVENESS =
-      """
-      if [[ $0 == liveness ]]; then
-        trap 'exit 0' EXIT
-        # shellcheck disable=SC2016 # the inner shell expands its argument
-        exec 4< <(exec 2>/dev/null
-          timeout $((($2 + 1) / 2)) bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" || exit
-          printf "\\2\\2\\0\\0\\0\\0\\0\\20%016d" 0 >&3
-          read -r -n 1 <&3' "$1"
-          echo $?)
-        read -r -t "$(($2 / 4)).5" <&4 && exit
-        # The request stays open, because a server that has just caught up is idle too.
-        for _ in 1 2 3; do
-          for process in /proc/[0-9]*; do
-            read -r name < "$process/comm" && [[ $name == asd* ]] || continue
-            found=1
-            grep -q ') [RD] ' "$process"/task/*/stat && exit
-          done
-        done 2>/dev/null
-        [[ $found ]] && read -r status <&4 && ((status == 124)) || exit
-        # A thread also sleeps while it sends to a client that does not read.
-        printf -v port %04X "$1"
-        grep -qE ":$port [0-9A-F:]+ 01 0*[1-9A-F][0-9A-F]*:" /proc/net/tcp && exit
-        trap - EXIT
-        echo "the server does not respond, and waits for neither a CPU nor a disk"
-        exit 1
-      fi
-      """;
+      ShellScript.load(ServerProbes.class, "probe-liveness.sh").render();
 
   /**
    * The partition generation is -1 until the node has a partition map; {@code status} would answer
@@ -98,59 +57,8 @@ public final class ServerProbes {
    * that of an absent pod ends at the upstream resolver, which may be unreachable.
    */
   private static final String CHECKS =
-      """
-      joined=$3 conf=$4 self=$POD_NAME$5
-      fail() { echo "$1"; exit 1; }
-      gate=/readiness-gate/state
-      gate_closed() { [[ -e $gate && $(<$gate) == closed ]]; }
-      trap '' PIPE
-      # The port opens after the data is loaded. A server that hangs then is left to the liveness probe.
-      [[ $0 == startup ]] && trap 'exit 0' EXIT
-      generation=$(info partition-generation 2>/dev/null; echo "$value")
-      case $? in
-        0) ;;
-        2) # At its connection limit, the server still serves the clients that it has.
-          [[ -e $joined ]] && ! gate_closed && exit 0
-          { [[ $ADMIN_PORT ]] && exec 3<>"/dev/tcp/127.0.0.1/$ADMIN_PORT"; } ||
-            fail "the server closes new connections, probably at proto-fd-max"
-          info partition-generation
-          generation=$value ;;
-        *) fail "$generation" ;;
-      esac
-      if [[ $0 == startup ]]; then
-        info statistics
-        [[ ";$value" =~ \\;uptime=([0-9]+) ]] && ((BASH_REMATCH[1] < $6)) || exit 0
-      fi
-      trap - EXIT
-      [[ $generation == [0-9]* ]] || fail "the node has no partition map yet"
-      [[ $0 == preflight ]] && exit 0
-      gate_closed && fail "the node is outside the majority cluster"
-      [[ -e $joined ]] && exit 0
-      info statistics
-      [[ ";$value" =~ \\;cluster_size=([0-9]+) ]] || fail "the cluster size is unknown"
-      size=${BASH_REMATCH[1]}
-      info "cluster-stable:size=$size;ignore-migrations=false"
-      [[ $value =~ ^[0-9A-F]+$ ]] || fail "the first migration has not ended"
-      peers=()
-      while read -r name host _; do
-        if [[ $name == mesh-seed-address-port && $host != "$self" ]]; then peers+=("$host"); fi
-      done < "$conf" || exit 1
-      if ((2 * size <= ${#peers[@]} + 1)); then
-        check() {
-          case $(timeout 2 bash -c ': <>"$0" && echo resolved && : <>"$1"' \\
-            "/dev/udp/$1/$port" "/dev/tcp/$1/$port" 2>&1) in
-            *refused*) echo "<$1> stopped" ;;
-            resolved* | *connect:*) echo "<$1> running" ;;
-            *) echo "<$1> unresolved" ;;
-          esac
-        }
-        states=$(for host in "$self" "${peers[@]}"; do check "$host" & done; wait)
-        [[ $states == *"<$self> running"* ]] || fail "$self cannot be resolved or reached"
-        running=$(echo "$states" | grep -c ' running')
-        ((2 * size > running)) || fail "the cluster has $size of $running nodes"
-      fi
-      : > "$joined"
-      """;
+      ShellScript.load(ServerProbes.class, "probe-readiness.sh")
+          .render(Map.of("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE));
 
   /**
    * The variable that holds the script. The kubelet would print a script in the command on each
@@ -160,10 +68,7 @@ public final class ServerProbes {
 
   /** The script of all probes. Its {@code $0} names the probe. */
   public static final String SCRIPT =
-      LIVENESS
-          + INFO.replace("READ_TIMEOUT", "\"$read_timeout\"")
-              .replace("port=$1", "port=$1 read_timeout=$2")
-          + CHECKS.replace("ADMIN_PORT", AdminPort.VARIABLE);
+      LIVENESS + info("port=$1 read_timeout=$2", "127.0.0.1", "\"$read_timeout\"") + CHECKS;
 
   private static final int TIMEOUT_SECONDS = 5;
 
@@ -244,7 +149,11 @@ public final class ServerProbes {
 
   /** Returns a script that connects to {@code $2} at port {@code $1} and defines {@code info}. */
   public static String remoteInfo() {
-    return INFO.replace("READ_TIMEOUT", String.valueOf(TIMEOUT_SECONDS - 1))
-        .replace("127.0.0.1", "$2");
+    return info("port=$1", "$2", String.valueOf(TIMEOUT_SECONDS - 1));
+  }
+
+  private static String info(String readArguments, String host, String readTimeout) {
+    return INFO.render(
+        Map.of("READ_ARGUMENTS", readArguments, "HOST", host, "READ_TIMEOUT", readTimeout));
   }
 }

@@ -1,0 +1,84 @@
+# containerd 2 and CRI-O set a soft limit of 1024 open files, below proto-fd-max.
+ulimit -Sn 1048576 2>/dev/null || ulimit -Sn hard
+# The server dumps no core as PID 1, and must not as a child either.
+ulimit -Sc 0
+# The readiness probe waits for the first migration of each server process.
+rm -f __JOINED_FILE__
+# Outlives a restart of the container, but not the pod.
+started=/etc/aerospike/started
+
+# A restarted container keeps its file, but an outdated replication factor stalls the cluster.
+conf=/etc/aerospike/aerospike.conf
+if [ -e "$conf.used" ] && [ -r /configmap/aerospike.conf ]; then
+  declare -A factors=()
+  while read -r key value _; do
+    case $key in
+      namespace) name="namespace $value {"; factors[$name]=2 ;;
+      replication-factor) factors[$name]=$value ;;
+    esac
+  done < /configmap/aerospike.conf
+  # On a full disk, a failed write ends the subshell and the file stays as it is.
+  (while IFS= read -r line; do
+    case $line in
+      'namespace '*) factor=${factors[$line]:-} ;;
+      $'\treplication-factor '*) if [ -n "$factor" ]; then continue; fi ;;
+    esac
+    printf '%s\n' "$line" || exit
+    if [[ $line == 'namespace '* && -n $factor ]]; then
+      printf '\treplication-factor %s\n' "$factor" || exit
+    fi
+  done) < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
+fi
+true > "$conf.used"
+
+# After an abort, the cause is too far from the end of the log for the kubelet's fallback.
+report() {
+  local line previous= cause= verbose=
+  while IFS= read -r line; do
+    line=${line:0:1000}
+    case $line in
+      *'CRITICAL ('*) cause=${cause:-$previous$line} ;;
+      *'received, aborting'*) cause=${cause:-$line} ;;
+      *'WARNING ('*' failed '*' check'*) previous= ;; # best practices are never the cause
+      *'WARNING ('*) previous=$line$'\n' ;;
+      *'initializing services'*) verbose=1 ;;
+      *'service ready'*) previous=; true > "$started" ;;
+    esac
+  done
+  # Above log level info, the server does not log that it is ready.
+  if [ -z "$verbose" ] && [ "$SECONDS" -ge 30 ]; then true > "$started"; fi
+  if [ -z "$cause" ]; then return; fi
+  if [ ! -e "$started" ]; then cause='__NEVER_STARTED__'$'\n'$cause; fi
+  printf '%s\n' "$cause" > /dev/termination-log
+}
+
+# tee and grep handle the volume of the log; only a few lines reach the slow loop above.
+events='CRITICAL \(|received, aborting|initializing services|service ready'
+exec 3> >(
+  trap '' TERM INT HUP
+  tee -p /dev/fd/4 4>&1 >&2 |
+    grep -aE --line-buffered "WARNING \(|$events" |
+    grep -aE --line-buffered -B1 "$events" |
+    report
+)
+reporter=$!
+
+server=
+trap 'if [ -z "$server" ]; then exit 143; fi; kill -TERM "$server"' TERM INT
+trap 'kill -HUP "$server"' HUP
+"$@" >&3 2>&3 3>&- &
+server=$!
+exec 3>&-
+rm -f "__AGENT_STATE_FILE__"
+(
+  trap 'kill $!; exit' TERM
+  until bash -c 'eval "$__AGENT_VARIABLE__"' agent & wait $!; do sleep 1; done
+) 2>/dev/null &
+agent=$!
+# A trapped signal interrupts wait.
+while kill -0 "$server"; do wait "$server"; done 2>/dev/null
+wait "$server" 2>/dev/null
+code=$?
+kill "$agent" 2>/dev/null
+wait "$reporter"
+exit "$code"
