@@ -551,7 +551,8 @@ spec:
                 type: "object"
               conditions:
                 description: "The conditions Ready and Stalled. Ready is False while\
-                  \ a backup is overdue, or the last backup or the retention has failed."
+                  \ a backup is overdue or cannot run, or the last backup or the retention\
+                  \ has failed."
                 items:
                   properties:
                     lastTransitionTime:

@@ -187,7 +187,11 @@ record SchedulePolicy(
             .plan(
                 new BackupResource.Schedule(schedule.metadata(), schedule.spec(), status), observed)
             .writes());
-    return new BackupPlan(writes, retention.requeue().or(new Requeue(next)));
+    Requeue recheck =
+        UnfinishedBackup.of(schedule, observed)
+            .map(UnfinishedBackup::requeue)
+            .orElse(Requeue.ON_CHANGE);
+    return new BackupPlan(writes, retention.requeue().or(new Requeue(next)).or(recheck));
   }
 
   /** Returns the latest scheduled time that has no backup yet. Earlier missed times are skipped. */
@@ -263,6 +267,12 @@ record SchedulePolicy(
           JobProgress.State.WAITING,
           BackupReason.BACKUP_OVERDUE.text(),
           "The next backup is due, but " + describe(late.get()));
+    }
+    Optional<UnfinishedBackup.Obstacle> obstacle =
+        UnfinishedBackup.of(schedule, observed).flatMap(UnfinishedBackup::obstacle);
+    if (obstacle.isPresent()) {
+      return retention.shownAs(
+          JobProgress.State.WAITING, obstacle.get().reason().text(), obstacle.get().message());
     }
     Optional<BackupResource.Backup> failed =
         inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED)

@@ -68,6 +68,11 @@ public sealed interface BackupResource {
       return spec.clusterName();
     }
 
+    /** Returns whether it has failed permanently or more than once. */
+    public boolean keepsFailing() {
+      return attempts().breaker().state().failures() > 1;
+    }
+
     /** Returns the name of the schedule that the backup belongs to. */
     public Optional<String> scheduleName() {
       return Optional.ofNullable(metadata.labels().get(BackupScheduleSpec.LABEL));

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The status of an AerospikeBackupSchedule.
  *
- * @param conditions {@code Ready}, which is false while the last backup or the retention has
- *     failed, and {@code Stalled}
+ * @param conditions {@code Ready}, which is false while a backup is overdue or cannot run, or the
+ *     last backup or the retention has failed, and {@code Stalled}
  * @param attempts the retention's Jobs
  * @param lastScheduleTime the scheduled time of the last backup that was created
  * @param nextScheduleTime empty while the schedule is suspended or invalid

@@ -148,10 +148,7 @@ final class FeatureProblems {
         .filter(BackupResource.Backup.class::isInstance)
         .map(BackupResource.Backup.class::cast)
         .filter(backup -> !backup.metadata().deleting() && !backup.isCopy())
-        .filter(
-            backup ->
-                backup.status().phase() == BackupPhase.COMPLETED
-                    || backup.attempts().breaker().state().failures() > 1)
+        .filter(backup -> backup.status().phase() == BackupPhase.COMPLETED || backup.keepsFailing())
         .max(BackupResource.OLDEST_FIRST)
         .filter(backup -> backup.status().phase() != BackupPhase.COMPLETED)
         .map(backup -> backupFailure(backup.metadata().name(), backup.attempts().breaker()));

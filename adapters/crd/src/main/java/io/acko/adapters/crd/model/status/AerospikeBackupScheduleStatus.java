@@ -15,8 +15,8 @@ public record AerospikeBackupScheduleStatus(
     @JsonPropertyDescription("The metadata.generation that the status describes.") @Min(0)
         long observedGeneration,
     @JsonPropertyDescription(
-            "The conditions Ready and Stalled. Ready is False while a backup is overdue, or"
-                + " the last backup or the retention has failed.")
+            "The conditions Ready and Stalled. Ready is False while a backup is overdue or"
+                + " cannot run, or the last backup or the retention has failed.")
         List<ConditionStatus> conditions,
     @JsonPropertyDescription("Number of Jobs started so far.") @Min(0) int attempts,
     @JsonPropertyDescription("Name of the Job, until its result is recorded.")
