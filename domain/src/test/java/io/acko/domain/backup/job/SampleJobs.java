@@ -1,5 +1,6 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /** Inputs of backup Jobs for tests. */
 public final class SampleJobs {
   public static final BackupId ID = new BackupId("20260101T000000Z-nightly-1-5f0c2a9e");
+  public static final String IMAGE = "registry.example/acko:1";
   public static final String CLUSTER_KEY = "A1B2C3D4E5F6";
   public static final BackupDestination S3 =
       new BackupDestination.S3(
@@ -25,8 +27,8 @@ public final class SampleJobs {
           Optional.empty());
   public static final BackupDestination PVC = new BackupDestination.Pvc("backups", "");
 
-  public static final JobTask.Lineage LINEAGE =
-      new JobTask.Lineage(new Uid("first"), Instant.EPOCH, Optional.empty(), List.of());
+  public static final BackupOrigin ORIGIN =
+      new BackupOrigin(new Uid("first"), Instant.EPOCH, 33, List.of());
   private static final List<String> NAMESPACES = List.of("test", "cache");
   private static final List<JobTask.Node> NODES = List.of(new JobTask.Node("demo-0-0", 3000));
 
@@ -37,13 +39,13 @@ public final class SampleJobs {
       BackupDestination destination, BackupJobSettings settings, JobTask task) {
     BackupJob.Owner owner = new BackupJob.Owner("AerospikeBackup", "nightly-1", new Uid("uid-1"));
     return new BackupJob(
-        new ClusterKey("shop", "demo"), "nightly-1", owner, destination, settings, false, task);
+        new ClusterKey("shop", "demo"), "nightly-1", owner, destination, settings, IMAGE, false, task);
   }
 
   /** Returns a backup of the namespaces {@code test} and {@code cache} on a day of January. */
   public static JobTask.Backup backup(
       String schedule, int day, List<JobTask.Node> nodes, String key, JsonObject spec) {
-    return backup(schedule, day, nodes, key, spec, LINEAGE);
+    return backup(schedule, day, nodes, key, spec, ORIGIN);
   }
 
   public static JobTask.Backup backup(
@@ -52,14 +54,15 @@ public final class SampleJobs {
       List<JobTask.Node> nodes,
       String key,
       JsonObject spec,
-      JobTask.Lineage lineage) {
+      BackupOrigin origin) {
     return new JobTask.Backup(
         schedule + "-" + day,
         Optional.of(schedule),
         Instant.parse("2026-01-%02dT00:00:00Z".formatted(day)),
         servers(nodes, key),
         NAMESPACES,
-        lineage,
+        origin,
+        Optional.empty(),
         spec);
   }
 

@@ -12,6 +12,7 @@ import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedJob;
@@ -23,6 +24,7 @@ import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +45,8 @@ final class ListBackupsCommand extends StoreCommand {
   private static final JsonObject CLEANUP =
       JsonObject.of("spec", JsonObject.of("ttlSecondsAfterFinished", JsonValue.of(60)));
 
+  private static final List<String> COLUMNS = List.of("id", "cluster", "state", "line", "records");
+
   @Parameters(paramLabel = "NAME", description = "Name of the cluster, which need not exist.")
   private String name = "";
 
@@ -54,6 +58,12 @@ final class ListBackupsCommand extends StoreCommand {
       paramLabel = "ID",
       description = "First confirm that the data of this backup is right.")
   private Optional<String> confirm = Optional.empty();
+
+  @Option(
+      names = "--job-image",
+      paramLabel = "IMAGE",
+      description = "Operator image for the Job (default: that of this version); ACKO_JOB_IMAGE.")
+  private Optional<String> jobImage = Optional.empty();
 
   ListBackupsCommand(CliEnvironment env) {
     super(env);
@@ -84,7 +94,7 @@ final class ListBackupsCommand extends StoreCommand {
       JobTask task = new JobTask.Describe(last, confirm.map(BackupId::new));
       BackupJob.Owner owner = new BackupJob.Owner("", "", new Uid(jobName));
       JobResult result =
-          run(services.jobs(), new BackupJob(key, jobName, owner, destination, job, false, task));
+          run(services.jobs(), new BackupJob(key, jobName, owner, destination, job, image(), false, task));
       if (!(result instanceof JobResult.Described page)) {
         return fail(
             result instanceof JobResult.Failed(var why) ? why.message() : result.toString());
@@ -96,15 +106,30 @@ final class ListBackupsCommand extends StoreCommand {
     }
   }
 
+  private String image() {
+    return jobImage.orElse(
+        env.environment().getOrDefault("ACKO_JOB_IMAGE", BackupJob.localImage(env.version())));
+  }
+
   private int print(List<List<String>> rows, BackupDestination store) {
     out().println(rows.size() + " complete backups in " + store.url());
-    rows.addFirst(List.of("id", "cluster", "state", "line", "records"));
+    rows.addFirst(COLUMNS);
     // Wrapping would break the IDs, which are there to be copied.
     new TextWriter(out(), Short.MAX_VALUE).table("", rows);
     return confirm
-        .filter(id -> rows.stream().noneMatch(row -> row.containsAll(List.of(id, "Good"))))
-        .map(id -> fail(id + " was not confirmed: it is not a backup of this cluster"))
+        .filter(id -> rows.stream().noneMatch(row -> row.getFirst().equals(id) && isGood(row)))
+        .map(
+            id ->
+                fail(
+                    id
+                        + " was not confirmed: it is not a readable backup of this cluster, or it is superseded"))
         .orElse(0);
+  }
+
+  private static boolean isGood(List<String> row) {
+    return ApiEnum.parse(BackupState.values(), row.get(COLUMNS.indexOf("state")))
+        .filter(BackupState::isGood)
+        .isPresent();
   }
 
   private JobResult run(JobRepository jobs, BackupJob job) {
