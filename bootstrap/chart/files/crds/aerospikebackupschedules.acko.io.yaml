@@ -449,6 +449,16 @@ spec:
                     format: "int32"
                     minimum: 1.0
                     type: "integer"
+                  maxRecordDropPercent:
+                    description: "By how many percent a namespace may have fewer records\
+                      \ than in an earlier backup in the store. After a larger drop,\
+                      \ no backup is deleted until the records are back or a backup\
+                      \ is confirmed. 100 accepts even an empty backup. The default\
+                      \ is 33."
+                    format: "int32"
+                    maximum: 100.0
+                    minimum: 0.0
+                    type: "integer"
                 type: "object"
               schedule:
                 description: "Cron expression with five fields, for example 0 2 *\
@@ -596,6 +606,13 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
+              keptBackups:
+                description: "IDs of the last backups from before a drop in records\
+                  \ that has recovered; at most the newest five. They stay until a\
+                  \ later backup is confirmed."
+                items:
+                  type: "string"
+                type: "array"
               lastScheduleTime:
                 description: "Scheduled time of the last backup that was created."
                 format: "date-time"
