@@ -40,8 +40,6 @@ final class JobContainers {
   /** A scan, a restore or a deletion takes this many actions, so that a fault can interrupt it. */
   private static final int PARTS = 2;
 
-  private static final String REQUEST = "REQUEST";
-
   private final SimulationEngine engine;
   private final SimulatedAerospike aerospike;
   private final SimulatedBackupStore store;
@@ -89,7 +87,7 @@ final class JobContainers {
 
   private static Optional<String> request(JsonObject container) {
     return container.list("env").maps().stream()
-        .filter(variable -> variable.has("name", REQUEST))
+        .filter(variable -> variable.has("name", JobRequest.VARIABLE))
         .flatMap(variable -> variable.text("value").stream())
         .map(value -> value.replace("$$", "$"))
         .findFirst();
@@ -109,7 +107,8 @@ final class JobContainers {
     return switch (name) {
       case "read-store" -> List.of(inStore(() -> fetched = store.contents()));
       case "read-backup" -> List.of(inStore(this::readBackup));
-      case "prepare-store", "write-manifest" -> List.of(inStore(() -> changes.forEach(store::apply)));
+      case "prepare-store", "write-manifest" ->
+          List.of(inStore(() -> changes.forEach(store::apply)));
       case "change-store" -> inParts(part -> part(changes, part).forEach(store::apply));
       case "check-cluster", "create-indexes" -> List.of(this::checkCluster);
       case "back-up" -> inParts(this::scan);
@@ -167,7 +166,8 @@ final class JobContainers {
   }
 
   private StoreDecisions decisions() {
-    return new StoreDecisions(request.cluster(), request.destination().url(), fetched, engine.now());
+    return new StoreDecisions(
+        request.cluster(), request.destination().url(), fetched, engine.now());
   }
 
   /** Like the real scan, it takes a partition whose replicas are all gone for an empty one. */

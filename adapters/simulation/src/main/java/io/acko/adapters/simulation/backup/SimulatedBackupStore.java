@@ -161,10 +161,16 @@ public final class SimulatedBackupStore {
               int count = values.size();
               namespaces.add(
                   new BackupData.Namespace(
-                      name, count, /* indexes= */ 0, /* udfs= */ 0, /* files= */ 1, count * recordBytes));
+                      name,
+                      count,
+                      /* indexes= */ 0,
+                      /* udfs= */ 0,
+                      /* files= */ 1,
+                      count * recordBytes));
               checksums.put(name + "/0.asb", JsonDigest.of(values.toString()));
             });
-    return new BackupData("simulated", /* sizeBytes= */ 0, namespaces, /* indexes= */ "", checksums, List.of());
+    return new BackupData(
+        "simulated", /* sizeBytes= */ 0, namespaces, /* indexes= */ "", checksums, List.of());
   }
 
   private void write(String id, String name, String text) {

@@ -165,7 +165,8 @@ public final class BackupOracle implements Oracle {
     Optional<String> picked = picked(change.after());
     if (picked.isPresent() && picked(change.before()).isEmpty()) {
       objection(picked.get())
-          .ifPresent(why -> violations.report(this, "a restore picked " + picked.get() + ", " + why));
+          .ifPresent(
+              why -> violations.report(this, "a restore picked " + picked.get() + ", " + why));
     }
     if (!isCompleted(change.after()) || isCompleted(change.before())) {
       return;

@@ -18,24 +18,24 @@ import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.oracle.BackupOracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.application.port.runtime.ReconcileListener;
+import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.BackupScheduleSpec;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.function.Consumer;
-import io.acko.domain.backup.store.BackupOrigin;
-import io.acko.domain.spec.BackupId;
-import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.Uid;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -171,7 +171,8 @@ final class BackupWorkload {
         () -> status(restore).has("backup") || status(restore).has("phase", "Failed"),
         needsPerson ? INTERVAL : TIMEOUT);
     if (!needsPerson && !status(restore).has("backup")) {
-      violations.report(oracle, "a restore finds no backup, although nothing was lost: " + status(restore));
+      violations.report(
+          oracle, "a restore finds no backup, although nothing was lost: " + status(restore));
     }
   }
 
@@ -244,12 +245,14 @@ final class BackupWorkload {
       }
       case KILL_JOBS -> deleteAll(Kinds.JOB_POD);
       case DAMAGE_MANIFEST ->
-          damage(id -> store.editManifest(id, text -> text.replace("\"records\":", "\"records\":1")));
+          damage(
+              id -> store.editManifest(id, text -> text.replace("\"records\":", "\"records\":1")));
       case LOSE_MANIFEST -> damage(store::loseManifest);
       case APPEND_LINE_BREAK ->
           store.complete().forEach(id -> store.editManifest(id, text -> text + "\n"));
       case OTHER_CLUSTER -> addBackupOfOtherCluster();
-      case FUTURE_DATE -> store.copy(oracle.stored().getFirst(), plant(Duration.ofDays(365)).text());
+      case FUTURE_DATE ->
+          store.copy(oracle.stored().getFirst(), plant(Duration.ofDays(365)).text());
       case GRADUAL_LOSS -> loseGradually();
       case DIP -> dip();
       case STORE_OUTAGE -> {
@@ -268,7 +271,9 @@ final class BackupWorkload {
     List<String> present =
         KEYS.stream().filter(key -> path.get().read(key) instanceof DataPath.Read.Found).toList();
     List<String> deleted =
-        IntStream.iterate(0, i -> i < present.size(), i -> i + step).mapToObj(present::get).toList();
+        IntStream.iterate(0, i -> i < present.size(), i -> i + step)
+            .mapToObj(present::get)
+            .toList();
     for (String key : deleted) {
       path.get().delete("", key);
       oracle.deleted(key);

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
@@ -82,13 +83,20 @@ class BackupFaultsTest {
         .anyMatch(one -> one.contains("lacks records"));
   }
 
-  @Test
-  void randomSeedsCatchARetentionThatIgnoresTheLineage() {
+  /** Each bug is a wrong value in the request that a Job decides on. */
+  @ParameterizedTest
+  @CsvSource({
+    "noLossSince, 2020-01-01T00:00:00Z, the last backup of",
+    "maxDropPercent, 100, the last backup before a drop",
+    "maxDropPercent, 100, with far fewer records",
+    "cluster, other, of another cluster"
+  })
+  void randomSeedsCatchAWrongDecision(String field, String value, String violation) {
     InjectedBug bug =
         new InjectedBug() {
           @Override
           public JobRepository onJobs(JobRepository jobs) {
-            return new JobBug(BackupFaultsTest::withoutLineage, UnaryOperator.identity())
+            return new JobBug(job -> withInRequest(job, field, value), UnaryOperator.identity())
                 .apply(jobs);
           }
         };
@@ -97,15 +105,14 @@ class BackupFaultsTest {
             LongStream.range(1, 200)
                 .mapToObj(
                     seed -> Simulation.run(Scenario.of(Scenario.Profile.BACKUPS, seed).with(bug)))
-                .anyMatch(result -> result.violations().toString().contains("the last backup of")))
+                .anyMatch(result -> result.violations().toString().contains(violation)))
         .isTrue();
   }
 
-  /** Makes every backup seem to continue the previous one. */
-  private static JsonObject withoutLineage(JsonObject job) {
-    return JsonParser.parse(
-            JsonPrinter.print(job)
-                .replaceAll("((CLUSTER_UID|NO_LOSS_SINCE|CACHES)\",\"value\":\")[^\"]*", "$1test"))
+  /** The request is JSON in a string, so its quotes are escaped. */
+  private static JsonObject withInRequest(JsonObject job, String field, String value) {
+    String assignment = "(\"" + field + "\\\\\":(\\\\\")?)[\\w:.-]+";
+    return JsonParser.parse(JsonPrinter.print(job).replaceAll(assignment, "$1" + value))
         .orElseThrow()
         .asMap();
   }

@@ -16,8 +16,10 @@ import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
+import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ClusterPhase;
@@ -26,8 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import io.acko.domain.backup.store.BackupOrigin;
-import io.acko.domain.spec.BackupId;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -265,7 +265,8 @@ final class BackupFixture {
   /** Checks that every backup with a manifest has every record. */
   void checkStore() {
     for (String id : store.complete()) {
-      require(store.keys(id, NAMESPACE).containsAll(KEYS), "a backup with a manifest lacks records");
+      require(
+          store.keys(id, NAMESPACE).containsAll(KEYS), "a backup with a manifest lacks records");
     }
   }
 

@@ -17,9 +17,9 @@ import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -329,9 +329,7 @@ class BackupScenarioTest {
   void failingScheduleKeepsThreeFailuresAndEveryBackup() {
     BackupFixture fixture = withRecords();
     IntStream.rangeClosed(1, 3)
-        .forEach(
-            day ->
-                fixture.addBackup("2020010" + day + "T000000Z-hourly-1", "hourly"));
+        .forEach(day -> fixture.addBackup("2020010" + day + "T000000Z-hourly-1", "hourly"));
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     ObjectKey schedule = fixture.schedule();
     cluster.advance(HOURS.plusMinutes(10));
