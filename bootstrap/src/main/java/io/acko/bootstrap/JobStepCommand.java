@@ -25,7 +25,8 @@ public final class JobStepCommand {
    *
    * @param environment the variables of the container
    */
-  public static int run(String step, Map<String, String> environment, Instant now, PrintStream log) {
+  public static int run(
+      String step, Map<String, String> environment, Instant now, PrintStream log) {
     String scratch = environment.get("SCRATCH");
     String report = environment.get("REPORT");
     if (scratch == null || report == null) {
@@ -53,7 +54,8 @@ public final class JobStepCommand {
     try (Stream<Path> paths = Files.walk(directory)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
         // Unlike readString, this accepts a damaged manifest and the start of a compressed file.
-        files.put(directory.relativize(path).toString(), new String(Files.readAllBytes(path), UTF_8));
+        files.put(
+            directory.relativize(path).toString(), new String(Files.readAllBytes(path), UTF_8));
       }
     }
     return files;

@@ -72,16 +72,7 @@ class RenderedScriptsTest {
           // grep reads the error message, not file names.
           new Suppression("SC2010", "grep -q 'No such file'"),
           // The Job sets these environment variables.
-          new Suppression("SC2153", "directory=$DIRECTORY"),
-          new Suppression("SC2153", "nodes=(${NODES"),
-          // The list of host:port pairs is meant to be split.
-          new Suppression("SC2206", "nodes=(${NODES"),
-          // Each of these variables has several options, and sh has no arrays.
-          new Suppression("SC2086", "-h \"$NODES\" $FORMAT_FLAGS $RATE_FLAGS"),
-          new Suppression("SC2086", "-d \"$directory\" $FORMAT_FLAGS"),
-
-          // The script that lists backups sets no id, but never calls this shared function.
-          new Suppression("SC2154", "\"read $URL/$id\" rclone hashsum"));
+          new Suppression("SC2153", "<<<\"$NODES\""));
 
   @TempDir private Path directory;
 
@@ -96,8 +87,8 @@ class RenderedScriptsTest {
     scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
     scripts.put("#!/usr/bin/env bash\n" + MigrationAgent.SCRIPT, "migrations");
     assertThat(scripts.values())
-        .as("scripts of pods (7) and Jobs (9)")
-        .hasSizeGreaterThanOrEqualTo(16);
+        .as("scripts of pods (7) and Jobs (6)")
+        .hasSizeGreaterThanOrEqualTo(13);
 
     List<String> findings = shellCheck();
 

@@ -171,7 +171,8 @@ public final class OperatorModule extends AbstractModule {
       LeaderStatus leadership,
       TimeSource time) {
     return new ReconcileBackup(
-        new BackupPlanner(settings.breaker(), settings.jobImage().orElse(BackupJob.localImage(VERSION))),
+        new BackupPlanner(
+            settings.breaker(), settings.jobImage().orElse(BackupJob.localImage(VERSION))),
         resources,
         jobs,
         new TemplateResolvingObserver(clusters, templates, time),

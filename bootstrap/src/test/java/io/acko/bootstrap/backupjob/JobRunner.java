@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.bootstrap.JobStepCommand;
 import io.acko.domain.backup.job.BackupJob;
-import java.io.PrintStream;
 import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobResults;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -117,7 +117,8 @@ final class JobRunner {
     env.put("SCRATCH", directory.resolve("scratch").toString());
     env.put("REPORT", report.toString());
     env.putAll(variables);
-    int exitCode = container.has("command") ? script(container, env, log) : step(container, env, log);
+    int exitCode =
+        container.has("command") ? script(container, env, log) : step(container, env, log);
     assertThat(Files.size(report)).isLessThanOrEqualTo(MAX_TERMINATION_MESSAGE);
     assertThat(exitCode == 0 || Files.size(report) > 0)
         .as("%s failed without a reason: %s", name, Files.readString(log))
@@ -139,7 +140,8 @@ final class JobRunner {
     return builder.start().waitFor();
   }
 
-  private static int step(JsonObject container, Map<String, String> env, Path log) throws IOException {
+  private static int step(JsonObject container, Map<String, String> env, Path log)
+      throws IOException {
     try (PrintStream out = new PrintStream(Files.newOutputStream(log))) {
       return JobStepCommand.run(container.list("args").texts().getLast(), env, Instant.now(), out);
     }

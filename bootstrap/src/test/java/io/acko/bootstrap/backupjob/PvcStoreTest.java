@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,13 +37,51 @@ class PvcStoreTest extends StoreContract {
   }
 
   @Test
+  void confirmationIsWrittenToTheStore() throws Exception {
+    BackupId good = backUp("nightly", 1).id();
+    runner.variables.putAll(Map.of("SCANNED", "1", "READ", "1"));
+    BackupId emptied = backUp("nightly", 2).id();
+    assertThat(((JobResult.Found) run(NEWEST)).backup().id()).isEqualTo(good);
+
+    assertThat(run(new JobTask.ListBackups("nightly", Optional.of(emptied))))
+        .isEqualTo(new JobResult.Listed(2, List.of(good, emptied), Optional.empty(), List.of()));
+    assertThat(((JobResult.Found) run(NEWEST)).backup().id()).isEqualTo(emptied);
+  }
+
+  @Test
+  void warnsOfWhatItCannotDeleteOrRead() throws Exception {
+    String failed = "20251231T000000Z-nightly-0-0";
+    runner.shell("mkdir -p %s; touch %1$sowner.shop_demo_nightly".formatted(remote(failed + "/")));
+    runner.shell(
+        "printf '#!/bin/sh\\n[ $1 != delete ] && exec %s \"$@\"' $(command -v rclone) >bin/rclone; chmod +x bin/rclone");
+    runner.variables.put("SAMPLE", "- N a\\n- I b 1\\n");
+
+    assertThat(String.join("\n", backUp("nightly", 1).warnings()))
+        .contains(failed + " cannot be deleted", "lacks at least 1 bins of namespace test");
+  }
+
+  @Test
+  void azureKeyReachesAbsctlThroughNoArgumentOrFile() throws Exception {
+    destination = new BackupDestination.Azure("backups", "", "https://blob.example", "keys");
+    runner.secret.putAll(Map.of("AZURE_STORAGE_ACCOUNT", "shop", "AZURE_STORAGE_KEY", "c2VjcmV0*"));
+    Files.writeString(runner.programs().resolve("rclone"), "#!/bin/sh\n");
+    Files.writeString(
+        runner.programs().resolve("absctl"),
+        "#!/bin/sh\necho \"$* has $(grep -c c2VjcmV0 $3) key\" >&2; exit 1");
+    runner.shell("chmod +x bin/rclone");
+
+    assertThat(failure(attempt("nightly", 1))).endsWith("backup --config /dev/stdin has 1 key");
+    runner.shell("! grep -r c2VjcmV0 pod*");
+  }
+
+  @Test
   void longListingFitsIntoTheTerminationMessage() throws Exception {
     Path manifest = Path.of(remote(backUp("other", 1).id() + "/manifest.json"));
     List<BackupId> complete = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       String id = BackupId.prefix(Instant.ofEpochSecond(i), "n".repeat(253)) + "-5f0c2a9e";
       Path directory = Files.createDirectories(Path.of(remote(id)));
-      Files.createFile(directory.resolve("owner.shop.nightly"));
+      Files.createFile(directory.resolve("owner.shop_demo_nightly"));
       if (i % 2 == 1) {
         Files.copy(manifest, directory.resolve("manifest.json"));
         complete.add(new BackupId(id));

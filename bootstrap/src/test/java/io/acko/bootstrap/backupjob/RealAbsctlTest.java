@@ -217,7 +217,7 @@ class RealAbsctlTest {
 
     String directory = s3 ? store.remote("shop/demo") : runner.volume().toString();
     assertThat(runner.shell("rclone cat --include manifest.json " + directory))
-        .contains("\"indexes\":1,");
+        .containsPattern("\"indexes\": ?1,");
     assertThat(runner.shell("rclone size --json --include '*.asb' " + directory))
         .contains("\"bytes\":" + backup.sizeBytes() + ",");
     assertThat(run(new JobTask.Find(Optional.empty()))).isEqualTo(new JobResult.Found(backup));
@@ -230,6 +230,18 @@ class RealAbsctlTest {
         .isEqualTo(restored(0, 0, 1000));
     assertThat(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), true)))
         .isEqualTo(restored(1000, 0, 0));
+  }
+
+  @Test
+  void restoresPlainFiles() throws Exception {
+    load(10, Duration.ofDays(1), "* i test items by-n N 1 n N\n");
+    runner.shell("bin/absctl backup -n test -d volume/old -h 127.0.0.1:" + port);
+    runner.shell("mkdir volume/cache; printf 'Version 3.1\\n# namespace cache\\n# first-file\\n' >volume/cache/a.asb");
+    replaceServer(120);
+
+    assertThat(run(SampleJobs.restore(BackupId.PLAIN, nodes(), info("cluster-stable"), false)))
+        .isEqualTo(restored(10, 0, 0));
+    assertThat(info("sindex-list:")).contains("indexname=by-n");
   }
 
   @Test

@@ -142,7 +142,7 @@ abstract class StoreContract {
                 List.of()));
     assertThat(runner.programs().resolve("restored")).exists();
     String text = runner.shell("rclone cat " + remote(backup.id() + "/manifest.json"));
-    JsonObject manifest = JsonParser.parse(text.replace("\n", "")).orElseThrow().asMap();
+    JsonObject manifest = JsonParser.parse(text).orElseThrow().asMap();
     assertThat(manifest.text("source", "clusterSpec", "note")).contains(AWKWARD);
     assertThat(manifest.text("files", "test/0_test_1.asb"))
         .contains(runner.shell("echo first | sha256sum | cut -c 1-64"));
@@ -182,9 +182,11 @@ abstract class StoreContract {
 
   @Test
   void fileLostAfterValidationLeavesNoManifest() throws Exception {
-    runner.before.put("write-manifest", "rclone delete --include 0_test_2.asb " + remote(""));
+    runner.before.put("read-backup", "rclone delete --include 0_test_2.asb " + remote(""));
 
     assertThat(failure(attempt("nightly", 1))).contains("1 of the 2 files");
+    runner.before.put("write-manifest", runner.before.remove("read-backup"));
+    assertThat(failure(attempt("nightly", 2))).contains("deleted after they had been verified");
     assertThat(files()).doesNotContain("manifest");
   }
 
@@ -208,7 +210,8 @@ abstract class StoreContract {
     backUp("nightly", 1);
     String manifest = remote(backUp("nightly", 2).id() + "/manifest.json");
     runner.shell(
-        "rclone cat %s | sed s/:100,/:101,/ >m; rclone copyto -I m %1$s".formatted(manifest));
+        "rclone cat %s | sed -E 's/(: ?)100,/\\1101,/' >m; rclone copyto -I m %1$s"
+            .formatted(manifest));
 
     assertThat(failure(run(NEWEST))).startsWith("PERMANENT BackupDamaged");
   }
@@ -227,9 +230,9 @@ abstract class StoreContract {
   void retentionTouchesOnlyOlderBackupsOfItsSchedule() throws Exception {
     BackupId failed = new BackupId("20260101T000000Z-nightly-1-0");
     BackupId running = new BackupId("20260109T000000Z-nightly-9-0");
-    write(failed + "/owner.shop.nightly", "x");
+    write(failed + "/owner.shop_demo_nightly", "x");
     write(failed + "/test/0_test_1.asb", "x");
-    write(running + "/owner.shop.weekly", "x");
+    write(running + "/owner.shop_demo_weekly", "x");
     BackupId other = backUp("night", 2).id();
     BackupId old = backUp("nightly", 3).id();
     BackupSummary newest = backUp("nightly", 4);
@@ -237,9 +240,8 @@ abstract class StoreContract {
     assertThat(run(NEWEST)).isEqualTo(new JobResult.Found(newest));
     assertThat(run(new JobTask.ListBackups("nightly", Optional.empty())))
         .isEqualTo(new JobResult.Listed(2, List.of(old, newest.id()), Optional.empty(), List.of()));
-    for (BackupId kept : List.of(other, newest.id())) {
-      assertThat(failure(run(new JobTask.Delete("nightly", List.of(kept))))).contains("was kept");
-    }
+    List<BackupId> kept = List.of(other, newest.id());
+    assertThat(run(new JobTask.Delete("nightly", kept))).isEqualTo(new JobResult.Deleted(kept));
     JobTask delete = new JobTask.Delete("nightly", List.of(old, running));
     assertThat(List.of(run(delete), run(delete))).containsOnly(new JobResult.Deleted(List.of()));
     assertThat(files())

@@ -104,10 +104,11 @@ final class Installation implements AutoCloseable {
     // Replaces the pods of an earlier run, which may run an older image with the same tag.
     template.getMetadata().getAnnotations().put("acko.io/e2e-run", UUID.randomUUID().toString());
     Optional.ofNullable(System.getProperty("e2e.operator-image"))
-        .ifPresent(image -> {
-      template.getSpec().getContainers().getFirst().setImage(image);
-      template.getMetadata().getAnnotations().put("acko.io/job-image", image);
-    });
+        .ifPresent(
+            image -> {
+              template.getSpec().getContainers().getFirst().setImage(image);
+              template.getMetadata().getAnnotations().put("acko.io/job-image", image);
+            });
     objects.forEach(object -> client.resource(object).fieldManager("e2e").serverSideApply());
     return deployment;
   }

@@ -9,6 +9,8 @@ import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
+import io.acko.domain.backup.job.JobRequest;
+import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
@@ -156,9 +158,10 @@ class BackupJobLifecycleTest {
     force(schedule);
     end(schedule, 0, listed.formatted(2, "'" + OLD + "','" + NEW + "'"));
 
-    assertThat(nextPod(schedule).getSpec().getContainers().getFirst().getEnv())
-        .anyMatch(
-            variable -> variable.getName().equals("BACKUP_IDS") && variable.getValue().equals(OLD));
+    assertThat(nextPod(schedule).getSpec().getInitContainers().getLast().getEnv())
+        .filteredOn(variable -> variable.getName().equals(JobRequest.VARIABLE))
+        .map(variable -> JobRequest.parse(variable.getValue()).orElseThrow().task())
+        .containsExactly(new JobTask.Delete(schedule.name(), List.of(new BackupId(OLD))));
     end(schedule, 0, "{'result':'Deleted'}");
     awaitNoJobs();
     resource(schedule).delete();

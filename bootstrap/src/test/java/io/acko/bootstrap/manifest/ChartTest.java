@@ -269,7 +269,6 @@ class ChartTest {
     RenderedChart.run("../.ci/package-chart", out.toString(), "host:5000/acko@" + DIGEST, "Me/db");
 
     assertThat(image(chart, "image.tag=")).isEqualTo(image + DIGEST);
-    assertThat(DeployedSettings.environment(install)).containsEntry("ACKO_JOB_IMAGE", image + DIGEST);
     assertThat(image(chart, "image.digest=" + other)).isEqualTo(image + other);
     assertThat(image(chart, "image.tag=mine")).isEqualTo("host:5000/acko:mine");
     assertThat(RenderedChart.run("helm", "show", "all", chart))
@@ -277,6 +276,8 @@ class ChartTest {
         .doesNotContain("OWNER");
     List<HasMetadata> install = parsed(Files.readString(out.resolve("install.yaml")));
     assertThat(DeployedSettings.container(install).getImage()).isEqualTo(image + DIGEST);
+    assertThat(DeployedSettings.environment(install))
+        .containsEntry("ACKO_JOB_IMAGE", image + DIGEST);
     assertThat(install.getFirst().getKind()).isEqualTo("Namespace");
     assertThat(install)
         .as("the objects that the documented uninstall keeps")

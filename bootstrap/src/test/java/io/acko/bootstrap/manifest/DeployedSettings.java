@@ -49,6 +49,11 @@ public final class DeployedSettings {
       return variable.getValue();
     }
     String annotation = variable.getValueFrom().getFieldRef().getFieldPath().split("'", -1)[1];
-    return deployment(objects).getSpec().getTemplate().getMetadata().getAnnotations().get(annotation);
+    return deployment(objects)
+        .getSpec()
+        .getTemplate()
+        .getMetadata()
+        .getAnnotations()
+        .get(annotation);
   }
 }

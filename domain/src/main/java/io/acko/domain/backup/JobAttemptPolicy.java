@@ -273,7 +273,7 @@ final class JobAttemptPolicy {
                     new BackupJob.Owner(owner.key().kind().kind(), owner.name(), owner.uid()),
                     destination,
                     settings.beside(observed.cluster().orElseThrow().resource().spec()),
- operatorImage,
+                    operatorImage,
                     observed.cluster().filter(one -> one.kubernetes().openShift()).isPresent(),
                     task))
             .overlaidBy(

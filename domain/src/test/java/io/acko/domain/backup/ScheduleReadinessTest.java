@@ -145,7 +145,7 @@ class ScheduleReadinessTest {
   }
 
   private BackupPlan reconcile() {
-    BackupPlan plan = new BackupPlanner(CircuitBreakerConfig.DEFAULT).plan(observe());
+    BackupPlan plan = new BackupPlanner(CircuitBreakerConfig.DEFAULT, "acko").plan(observe());
     for (BackupWrite write : plan.writes()) {
       if (write instanceof BackupWrite.UpdateStatus(BackupResource.Schedule updated)) {
         schedule = updated;

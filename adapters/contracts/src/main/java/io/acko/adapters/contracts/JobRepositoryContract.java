@@ -39,7 +39,8 @@ public abstract class JobRepositoryContract {
                     NAME,
                     owner(),
                     new BackupDestination.Pvc("backups", ""),
-                    BackupJobSettings.DEFAULT, "acko",
+                    BackupJobSettings.DEFAULT,
+                    "acko",
                     false,
                     new JobTask.Find(Optional.empty()))));
   }

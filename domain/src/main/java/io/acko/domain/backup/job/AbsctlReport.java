@@ -13,7 +13,13 @@ record AbsctlReport(JsonObject fields) {
   enum Run {
     BACKUP("backup", "files-written", "bytes-written", "s-index-read"),
     VALIDATION("validation", "s-index-read"),
-    RESTORE("restore", "inserted-records", "expired-records", "existed-records", "ignored-records", "skipped-records");
+    RESTORE(
+        "restore",
+        "inserted-records",
+        "expired-records",
+        "existed-records",
+        "ignored-records",
+        "skipped-records");
 
     private final String directory;
 
@@ -43,7 +49,9 @@ record AbsctlReport(JsonObject fields) {
 
   static JobResult missing(String namespace) {
     return JobReport.jobFailed(
-        "absctl did not report its counts for namespace " + namespace + "; check spec.job.absctlImage");
+        "absctl did not report its counts for namespace "
+            + namespace
+            + "; check spec.job.absctlImage");
   }
 
   private boolean has(String name) {

@@ -24,7 +24,12 @@ final class BackupSteps {
   private final JobFacts facts;
   private final StoreDecisions store;
 
-  BackupSteps(JobRequest request, JobTask.Backup task, String podUid, JobFacts facts, StoreDecisions store) {
+  BackupSteps(
+      JobRequest request,
+      JobTask.Backup task,
+      String podUid,
+      JobFacts facts,
+      StoreDecisions store) {
     this.request = request;
     this.task = task;
     this.id =
@@ -75,7 +80,12 @@ final class BackupSteps {
       }
       namespaces.add(
           new BackupData.Namespace(
-              name, written.records(), written.indexes(), written.udfs(), files, dataBytes.known().orElseThrow()));
+              name,
+              written.records(),
+              written.indexes(),
+              written.udfs(),
+              files,
+              dataBytes.known().orElseThrow()));
       sizeBytes += report.get().count("bytes-written");
       sampleWarning(name, written.records()).ifPresent(warnings::add);
     }

@@ -10,8 +10,6 @@ import static io.acko.domain.manifest.ManifestFragments.volume;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
-import io.acko.domain.json.JsonPrinter;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.ManifestFragments;
 import io.acko.domain.manifest.ShellScript;
@@ -20,8 +18,6 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.status.BackupStatus;
-import io.acko.domain.status.BackupSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +43,9 @@ public final class JobManifest {
   private static final String INFO = RUN + script("info.sh");
   private static final String ABSCTL = RUN + script("absctl.sh");
   private static final String READ_STORE =
-      STORE + ShellScript.load(JobManifest.class, "read-store.sh").render(Map.of("ID_PATTERN", BackupId.PATTERN));
+      STORE
+          + ShellScript.load(JobManifest.class, "read-store.sh")
+              .render(Map.of("ID_PATTERN", BackupId.PATTERN));
   private static final String CHANGE_STORE = STORE + script("change-store.sh");
   private static final String CHECK_CLUSTER = INFO + script("check-cluster.sh");
   private static final String CREATE_INDEXES = INFO + script("create-indexes.sh");
@@ -64,7 +62,11 @@ public final class JobManifest {
           "RCLONE_RETRIES", "1");
 
   /** What a container may do in the store. With {@code NONE} it gets no credentials. */
-  private enum Access { NONE, READ, WRITE }
+  private enum Access {
+    NONE,
+    READ,
+    WRITE
+  }
 
   private final BackupJob job;
   private final BackupJobSettings settings;
@@ -168,11 +170,15 @@ public final class JobManifest {
       case JobTask.Backup backup -> backup(backup);
       case JobTask.Find(Optional<BackupId> id) ->
           List.of(
-              read("read-store", id, id.isEmpty() ? "listing manifests endpoint plain" : "listing manifests endpoint"),
+              read(
+                  "read-store",
+                  id,
+                  id.isEmpty() ? "listing manifests endpoint plain" : "listing manifests endpoint"),
               decide(JobStep.FIND_BACKUP));
       case JobTask.Restore restore -> restore(restore);
       case JobTask.ListBackups list -> onHistory(JobStep.LIST_BACKUPS, list.confirm().isPresent());
-      case JobTask.Describe describe -> onHistory(JobStep.LIST_BACKUPS, describe.confirm().isPresent());
+      case JobTask.Describe describe ->
+          onHistory(JobStep.LIST_BACKUPS, describe.confirm().isPresent());
       case JobTask.Delete _ -> onHistory(JobStep.PLAN_DELETION, true);
     };
   }
@@ -198,7 +204,10 @@ public final class JobManifest {
     Map<String, String> input = input(restore.servers(), restore.namespaces());
     boolean plain = restore.backup().equals(BackupId.PLAIN);
     return List.of(
-        read("read-backup", Optional.of(restore.backup()), plain ? "plain" : "listing manifests endpoint checksums"),
+        read(
+            "read-backup",
+            Optional.of(restore.backup()),
+            plain ? "plain" : "listing manifests endpoint checksums"),
         server("check-cluster", CHECK_CLUSTER, input, restore.servers()),
         decide(JobStep.PLAN_RESTORE),
         server("create-indexes", CREATE_INDEXES, input, restore.servers()),
@@ -277,7 +286,9 @@ public final class JobManifest {
       }
       case BackupDestination.Pvc pvc -> variables.put("STORE", path("/" + BACKUPS, pvc.prefix()));
     }
-    return container(name, settings.rcloneImage(), variables, access).put("command", strings("sh", "-c", script)).build();
+    return container(name, settings.rcloneImage(), variables, access)
+        .put("command", strings("sh", "-c", script))
+        .build();
   }
 
   private JsonObject absctl(String name, String script, Map<String, String> input, Access access) {
@@ -321,7 +332,7 @@ public final class JobManifest {
                 keys(azure.credentialsSecretName(), "AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_KEY"));
         case BackupDestination.Pvc _ ->
             mounts.add(
-access == Access.WRITE
+                access == Access.WRITE
                     ? mount(BACKUPS, "/" + BACKUPS)
                     : readOnlyMount(BACKUPS, "/" + BACKUPS));
       }

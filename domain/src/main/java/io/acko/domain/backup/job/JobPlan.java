@@ -50,7 +50,8 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
           switch (operation) {
             case StoreOperation.WriteFile(String path, String text) -> {
               files.put("files/" + path, text);
-              yield (path.endsWith("/" + StoreLayout.MANIFEST) ? "write-manifest " : "write ") + path;
+              yield (path.endsWith("/" + StoreLayout.MANIFEST) ? "write-manifest " : "write ")
+                  + path;
             }
             case StoreOperation.DeleteFile(String path) -> "delete " + path;
             case StoreOperation.RemoveDirectory(var id) -> removal + " " + id;

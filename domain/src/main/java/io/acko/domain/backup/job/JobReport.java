@@ -134,7 +134,13 @@ public final class JobReport {
   private static JsonObjectBuilder withBackup(BackupSummary backup) {
     List<JsonObject> namespaces =
         backup.namespaces().stream()
-            .map(one -> JsonObject.build().put("name", one.name()).put("records", one.records()).put("dataBytes", one.dataBytes()).build())
+            .map(
+                one ->
+                    JsonObject.build()
+                        .put("name", one.name())
+                        .put("records", one.records())
+                        .put("dataBytes", one.dataBytes())
+                        .build())
             .toList();
     return JsonObject.build()
         .put(
@@ -151,7 +157,10 @@ public final class JobReport {
   private static BackupSummary backup(JsonObject json) {
     List<BackupSummary.Namespace> namespaces =
         json.list("namespaces").maps().stream()
-            .map(one -> new BackupSummary.Namespace(field(one, "name"), number(one, "records"), number(one, "dataBytes")))
+            .map(
+                one ->
+                    new BackupSummary.Namespace(
+                        field(one, "name"), number(one, "records"), number(one, "dataBytes")))
             .toList();
     return new BackupSummary(
         json.has("id", BackupId.PLAIN.text())

@@ -83,7 +83,10 @@ public record JobRequest(
               new ClusterKey(required(json, "namespace"), required(json, "cluster")),
               new Uid(required(json, "ownerUid")),
               BackupDestination.read(json.map("destination")).orElseThrow(),
-              new Rates(number(json, "parallel"), number(json, "recordsPerSecond"), number(json, "bandwidth")),
+              new Rates(
+                  number(json, "parallel"),
+                  number(json, "recordsPerSecond"),
+                  number(json, "bandwidth")),
               task(json.map("task"))));
     } catch (NoSuchElementException | DateTimeParseException _) {
       return Optional.empty();
@@ -115,7 +118,10 @@ public record JobRequest(
       case BackupDestination.Pvc pvc ->
           JsonObject.of(
               "pvc",
-              JsonObject.build().put("claimName", pvc.claimName()).put("prefix", pvc.prefix()).build());
+              JsonObject.build()
+                  .put("claimName", pvc.claimName())
+                  .put("prefix", pvc.prefix())
+                  .build());
     };
   }
 
@@ -172,7 +178,8 @@ public record JobRequest(
                   time(json, "noLossSince"),
                   number(json, "maxDropPercent"),
                   json.list("caches").texts()),
-              id(json, "restored").map(id -> new BackupHistory.Restore(id, time(json, "restoredAt"))),
+              id(json, "restored")
+                  .map(id -> new BackupHistory.Restore(id, time(json, "restoredAt"))),
               json.map("clusterSpec"));
       case "Find" -> new JobTask.Find(id(json, "backup"));
       case "Restore" ->
@@ -202,7 +209,9 @@ public record JobRequest(
   static JsonArray addresses(JobTask.Servers servers) {
     return JsonArray.of(
         servers.nodes().stream()
-            .map(node -> JsonObject.build().put("host", node.host()).put("port", node.port()).build())
+            .map(
+                node ->
+                    JsonObject.build().put("host", node.host()).put("port", node.port()).build())
             .toList());
   }
 

@@ -4,18 +4,11 @@ import static io.acko.domain.backup.job.JobReport.failed;
 
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonParser;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.observation.PodProblem;
-import io.acko.domain.spec.BackupId;
-import io.acko.domain.status.BackupSummary;
-import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Stream;
 

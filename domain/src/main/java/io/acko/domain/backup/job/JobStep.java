@@ -41,7 +41,8 @@ public enum JobStep {
       String name, Map<String, String> variables, Map<String, String> files, Instant now) {
     Optional<JobStep> step =
         Arrays.stream(values()).filter(one -> one.containerName().equals(name)).findAny();
-    Optional<JobRequest> request = JobRequest.parse(variables.getOrDefault(JobRequest.VARIABLE, ""));
+    Optional<JobRequest> request =
+        JobRequest.parse(variables.getOrDefault(JobRequest.VARIABLE, ""));
     if (step.isEmpty() || request.isEmpty()) {
       return JobPlan.end(
           JobReport.jobFailed(
@@ -50,12 +51,18 @@ public enum JobStep {
     return step.get().run(request.get(), variables, new JobFacts(files), now);
   }
 
-  private JobPlan run(JobRequest request, Map<String, String> variables, JobFacts facts, Instant now) {
+  private JobPlan run(
+      JobRequest request, Map<String, String> variables, JobFacts facts, Instant now) {
     String directory = variables.getOrDefault(DIRECTORY, "");
     return switch (request.task()) {
       case JobTask.Backup task -> {
         BackupSteps steps =
-            new BackupSteps(request, task, variables.getOrDefault(POD_UID, ""), facts, request.decisions(facts, now));
+            new BackupSteps(
+                request,
+                task,
+                variables.getOrDefault(POD_UID, ""),
+                facts,
+                request.decisions(facts, now));
         yield this == PLAN_BACKUP ? steps.plan(directory) : steps.judge();
       }
       case JobTask.Restore task -> {
@@ -69,7 +76,8 @@ public enum JobStep {
     };
   }
 
-  private static JobResult find(JobRequest request, JobTask.Find task, JobFacts facts, Instant now) {
+  private static JobResult find(
+      JobRequest request, JobTask.Find task, JobFacts facts, Instant now) {
     JobResult result = request.decisions(facts, now).find(task);
     if (!(result instanceof JobResult.NoBackup)) {
       return result;

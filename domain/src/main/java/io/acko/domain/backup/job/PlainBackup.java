@@ -11,7 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The files of asbackup or absctl, which have no manifest: in the source, or one directory down. */
+/**
+ * The files of asbackup or absctl, which have no manifest: in the source, or one directory down.
+ */
 record PlainBackup(List<Files> namespaces) {
   private static final Pattern HEADER = Pattern.compile("Version [^\n]*\n# namespace ([^\n]+)");
   private static final String WARNING =
@@ -20,7 +22,8 @@ record PlainBackup(List<Files> namespaces) {
   /** Returns the files, which may be none; unknown if they are not those of one backup. */
   static Reading<PlainBackup> read(JobFacts facts, String url) {
     List<String> paths = facts.lines("plain");
-    if (paths.stream().anyMatch(path -> path.startsWith("owner.") || path.startsWith("manifest.json"))) {
+    if (paths.stream()
+        .anyMatch(path -> path.startsWith("owner.") || path.startsWith("manifest.json"))) {
       return new Reading.Unknown<>(
           url + " is a single backup of the operator. Move its name from prefix to backupId");
     }
@@ -53,7 +56,9 @@ record PlainBackup(List<Files> namespaces) {
 
   BackupSummary summary() {
     List<BackupSummary.Namespace> unmeasured =
-        namespaces.stream().map(files -> new BackupSummary.Namespace(files.namespace(), 0, 0)).toList();
+        namespaces.stream()
+            .map(files -> new BackupSummary.Namespace(files.namespace(), 0, 0))
+            .toList();
     return new BackupSummary(BackupId.PLAIN, "", "", 0, 0, unmeasured, List.of(WARNING));
   }
 }

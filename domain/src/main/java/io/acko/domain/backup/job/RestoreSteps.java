@@ -149,7 +149,8 @@ final class RestoreSteps {
     }
     if (!clusterHasUdfs() && report.udfs() != expected.udfs()) {
       return Optional.of(
-          JobReport.jobFailed("absctl read %d of the %d UDFs".formatted(report.udfs(), expected.udfs())));
+          JobReport.jobFailed(
+              "absctl read %d of the %d UDFs".formatted(report.udfs(), expected.udfs())));
     }
     RestoredNamespace counts = counts(expected.namespace(), report);
     long restored = counts.written() + counts.expired() + counts.existed();
@@ -181,7 +182,8 @@ final class RestoreSteps {
   private List<IndexDefinition> indexes(BackupData data) {
     return IndexDefinition.parseAll(data.indexes()).stream()
         .filter(index -> task.namespaces().contains(index.namespace()))
-        .filter(index -> task.sets().isEmpty() || index.set().map(task.sets()::contains).orElse(false))
+        .filter(
+            index -> task.sets().isEmpty() || index.set().map(task.sets()::contains).orElse(false))
         .toList();
   }
 

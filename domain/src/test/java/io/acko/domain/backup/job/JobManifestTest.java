@@ -11,6 +11,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class JobManifestTest {
@@ -33,25 +34,38 @@ class JobManifestTest {
         .containsEntry(ObjectNames.NAME_LABEL, ObjectNames.JOB_APPLICATION);
   }
 
-  @Test
-  void serverImageGetsNoCredentials() {
-    JsonObject pod = template(SampleJobs.S3, JsonObject.EMPTY, BACKUP).map("spec");
+  private static List<JsonObject> containers(BackupDestination to, JobTask task) {
+    JsonObject pod = template(to, JsonObject.EMPTY, task).map("spec");
+    return Stream.of("initContainers", "containers")
+        .flatMap(list -> pod.list(list).maps().stream())
+        .toList();
+  }
 
-    assertThat(pod.list("initContainers").maps())
-        .filteredOn(container -> JsonPrinter.print(container).contains("secretKeyRef"))
-        .map(container -> container.text("name").orElseThrow())
-        .containsExactly("check-store", "back-up");
+  @Test
+  void onlyTheToolsGetCredentialsOrThePvc() {
+    assertThat(SampleJobs.tasks())
+        .flatMap(task -> List.of(containers(SampleJobs.S3, task), containers(SampleJobs.PVC, task)))
+        .flatMap(containers -> containers)
+        .filteredOn(
+            one -> JsonPrinter.print(one).matches(".*(secretKeyRef|mountPath.:./backups).*"))
+        .map(container -> container.text("image").orElseThrow())
+        .containsOnly(
+            BackupJobSettings.DEFAULT_ABSCTL_IMAGE, BackupJobSettings.DEFAULT_RCLONE_IMAGE);
   }
 
   @Test
   void onlyBackupsAndDeletionsCanWriteToThePvc() {
     assertThat(SampleJobs.tasks())
-        .map(task -> template(SampleJobs.PVC, JsonObject.EMPTY, task).map("spec"))
-        .map(pod -> pod.list("containers").maps().getFirst().list("volumeMounts").maps().getLast())
-        .map(mount -> mount.isTrue("readOnly"))
-        .containsExactly(false, true, true, true, false, true);
+        .flatMap(task -> containers(SampleJobs.PVC, task))
+        .filteredOn(
+            container ->
+                container.list("volumeMounts").maps().stream()
+                    .anyMatch(mount -> mount.has("name", "backups") && !mount.isTrue("readOnly")))
+        .map(container -> container.text("name").orElseThrow())
+        .containsExactly("prepare-store", "back-up", "write-manifest", "change-store");
   }
 
+  @Test
   void jobRunsWhereTheClusterRunsUnlessItsSettingsDiffer() {
     ClusterSpec cluster =
         ClusterSpec.read(
@@ -83,7 +97,14 @@ class JobManifestTest {
     BackupJob job = SampleJobs.job(SampleJobs.PVC, BackupJobSettings.DEFAULT, BACKUP);
     BackupJob onOpenShift =
         new BackupJob(
-            job.cluster(), "a", job.owner(), job.destination(), job.settings(), job.operatorImage(), true, BACKUP);
+            job.cluster(),
+            "a",
+            job.owner(),
+            job.destination(),
+            job.settings(),
+            job.operatorImage(),
+            true,
+            BACKUP);
 
     assertThat(JsonPrinter.print(JobManifest.of(job))).contains("runAsUser", "fsGroup");
     assertThat(JsonPrinter.print(JobManifest.of(onOpenShift)))

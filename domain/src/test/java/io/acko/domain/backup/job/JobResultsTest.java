@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JobResultsTest {
@@ -83,6 +84,17 @@ class JobResultsTest {
 
     assertThat(failure(result(ACTIVE, pod("Failed", "initContainerStatuses", "terminated", end))))
         .isEqualTo("OOMKilled: Container step ended with exit code 137 (OOMKilled)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"plan-restore,true", "restore,false"})
+  void onlyAFailureBeforeTheRestoreHasWrittenNothing(String name, boolean notStarted) {
+    JsonObject failed =
+        JsonObject.of("name", name)
+            .with("state", JsonObject.of("terminated", exit(1, "Error", "")));
+    JsonObject status = JsonObject.of("initContainerStatuses", JsonArray.of(failed));
+
+    assertThat(JobResults.hasNotStarted(JsonObject.of("status", status))).isEqualTo(notStarted);
   }
 
   @Test

@@ -39,7 +39,14 @@ public final class SampleJobs {
       BackupDestination destination, BackupJobSettings settings, JobTask task) {
     BackupJob.Owner owner = new BackupJob.Owner("AerospikeBackup", "nightly-1", new Uid("uid-1"));
     return new BackupJob(
-        new ClusterKey("shop", "demo"), "nightly-1", owner, destination, settings, IMAGE, false, task);
+        new ClusterKey("shop", "demo"),
+        "nightly-1",
+        owner,
+        destination,
+        settings,
+        IMAGE,
+        false,
+        task);
   }
 
   /** Returns a backup of the namespaces {@code test} and {@code cache} on a day of January. */

@@ -94,7 +94,9 @@ final class ListBackupsCommand extends StoreCommand {
       JobTask task = new JobTask.Describe(last, confirm.map(BackupId::new));
       BackupJob.Owner owner = new BackupJob.Owner("", "", new Uid(jobName));
       JobResult result =
-          run(services.jobs(), new BackupJob(key, jobName, owner, destination, job, image(), false, task));
+          run(
+              services.jobs(),
+              new BackupJob(key, jobName, owner, destination, job, image(), false, task));
       if (!(result instanceof JobResult.Described page)) {
         return fail(
             result instanceof JobResult.Failed(var why) ? why.message() : result.toString());

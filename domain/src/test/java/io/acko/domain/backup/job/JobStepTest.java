@@ -1,0 +1,217 @@
+package io.acko.domain.backup.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.backup.store.BackupHistory;
+import io.acko.domain.backup.store.BackupOrigin;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.BackupDestination;
+import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupJobSettings;
+import io.acko.domain.spec.RestoreSpec.ExistingRecords;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.BackupState;
+import io.acko.domain.status.UnconfirmedBackup;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The steps on given facts. The store tests run them with the scripts that gather those. */
+class JobStepTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+  private static final JobTask.Servers SERVERS =
+      new JobTask.Servers(
+          List.of(new JobTask.Node("demo-0-0", 3000)), "A1", "private/server:latest");
+  private static final JobTask.Backup BACKUP =
+      new JobTask.Backup(
+          "nightly-1",
+          Optional.of("nightly"),
+          NOW,
+          SERVERS,
+          List.of("test"),
+          new BackupOrigin(new Uid("first"), Instant.EPOCH, 20, List.of("cache")),
+          Optional.of(new BackupHistory.Restore(SampleJobs.ID, Instant.EPOCH)),
+          JsonObject.of("note", "a \"$(b)\""));
+  private static final String READ = "{\"records-read\":5,\"s-index-read\":2,\"udf-read\":1";
+
+  private final Map<String, String> facts =
+      new HashMap<>(
+          Map.of(
+              "listing", "",
+              "backup/test", READ + ",\"files-written\":1,\"bytes-written\":9}",
+              "validation/test", READ + "}",
+              "restore/test",
+                  READ
+                      + ",\"inserted-records\":5,\"expired-records\":0,\"existed-records\":0,\"ignored-records\":0,\"skipped-records\":0}",
+              "samples/test", "Ver\n",
+              "namespaces/test", "effective_replication_factor=2;data_used_bytes=80\n",
+              "build", "8.1.2.0\n",
+              "indexes",
+                  "ns=test:indexname=a:set=items:bin=x:y:type=numeric:indextype=list:context=null:exp=null:state=RW;"
+                      + "ns=test:indexname=b:set=NULL:bin=v:type=string:indextype=default:context=kiEB:state=RW;"
+                      + "ns=other:indexname=c:set=items:bin=v:type=numeric:indextype=default:context=null:state=RW\n",
+              "checksums", "a".repeat(64) + "  test/0_test_1.asb\n"));
+
+  private static JobRequest request(BackupDestination destination, JobTask task) {
+    return JobRequest.of(SampleJobs.job(destination, BackupJobSettings.DEFAULT, task));
+  }
+
+  private JobPlan run(JobStep step, JobTask task) {
+    Map<String, String> variables =
+        Map.of(
+            JobRequest.VARIABLE,
+            request(SampleJobs.S3, task).text(),
+            JobStep.POD_UID,
+            "5f0c2a9e-1");
+    return JobStep.run(step.containerName(), variables, facts, NOW);
+  }
+
+  private JobTask backUpAndRestore(ExistingRecords existing, String... sets) {
+    String path = SampleJobs.ID + "/manifest.json";
+    facts.put("manifests/" + path, run(JobStep.JUDGE_BACKUP, BACKUP).files().get("files/" + path));
+    facts.put("listing", path);
+    return new JobTask.Restore(SampleJobs.ID, SERVERS, List.of("test"), List.of(sets), existing);
+  }
+
+  @Test
+  void requestSurvivesItsText() {
+    Optional<BackupId> id = Optional.of(SampleJobs.ID);
+    List<JobTask> tasks = new ArrayList<>(SampleJobs.tasks());
+    tasks.addAll(
+        List.of(
+            BACKUP,
+            new JobTask.Find(id),
+            new JobTask.ListBackups("a", id),
+            new JobTask.Describe(id, id)));
+    BackupDestination azure = new BackupDestination.Azure("backups", "a/b", "https://blob", "keys");
+
+    for (BackupDestination destination : List.of(SampleJobs.S3, SampleJobs.PVC, azure)) {
+      for (JobTask task : tasks) {
+        JobRequest request = request(destination, task);
+        assertThat(JobRequest.parse(request.text())).contains(request);
+      }
+    }
+  }
+
+  @Test
+  void requestOfAnotherVersionFails() {
+    String request = request(SampleJobs.S3, BACKUP).text().replace("\"format\":1", "\"format\":2");
+
+    JobPlan plan = JobStep.run("plan-backup", Map.of(JobRequest.VARIABLE, request), facts, NOW);
+
+    assertThat(plan.failed()).isTrue();
+    assertThat(plan.report()).startsWith("JobFailed").contains("--job-image");
+  }
+
+  @Test
+  void longestResultsFitIntoATerminationMessage() {
+    BackupId id = new BackupId(BackupId.prefix(NOW, "n".repeat(253)) + "-5f0c2a9e");
+    JobResult listed =
+        new JobResult.Listed(
+            1000,
+            Collections.nCopies(30, id),
+            Optional.of(new UnconfirmedBackup(id, BackupState.PREVIOUS_UNREADABLE)),
+            Collections.nCopies(5, id));
+    JobResult restored =
+        new JobResult.Restored(List.of(), Collections.nCopies(256, "<ü>".repeat(80)));
+
+    assertThat(JobReport.parseSuccess(JobReport.text(listed))).contains(listed);
+    assertThat(JobReport.text(restored)).contains("more warnings");
+    assertThat(List.of(listed, restored))
+        .allMatch(result -> JobReport.text(result).getBytes(UTF_8).length <= 4096);
+  }
+
+  @Test
+  void backupIsNotReportedBeforeItsManifestIsWritten() {
+    JobPlan plan = run(JobStep.JUDGE_BACKUP, BACKUP);
+
+    assertThat(plan.report()).isEmpty();
+    assertThat(plan.files().get("changes")).startsWith("write-manifest " + SampleJobs.ID);
+    assertThat(plan.files().get("result")).contains("BackedUp", "\"dataBytes\":40");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup/test, {}, absctlImage",
+    "validation/test, '', absctlImage",
+    "namespaces/test, objects=1, is missing",
+    "indexes, ERROR:4:no, does not list its indexes"
+  })
+  void backupWithoutAFactFails(String file, String text, String message) {
+    facts.put(file, text);
+
+    JobPlan plan = run(JobStep.JUDGE_BACKUP, BACKUP);
+
+    assertThat(plan.failed()).isTrue();
+    assertThat(plan.report()).contains(message);
+  }
+
+  @Test
+  void emptySampleIsAWarning() {
+    facts.put("samples/test", "");
+
+    assertThat(run(JobStep.JUDGE_BACKUP, BACKUP).files().get("result"))
+        .contains("could not be checked");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "8.0.0.9 | indextype=list;indexdata=x:y,numeric | indextype=default;context=kiEB;indexdata=v,string",
+        "8.1.0.1 | bin=x:y;type=numeric;indextype=list  | bin=v;type=string;indextype=default;context=kiEB"
+      })
+  void indexesAreCreatedInTheFormOfTheRunningServer(String build, String first, String second) {
+    JobTask restore = backUpAndRestore(ExistingRecords.FAIL);
+    facts.put("build", build);
+
+    assertThat(run(JobStep.PLAN_RESTORE, restore).files().get("indexes").lines())
+        .containsExactly(
+            "sindex-create:namespace=test;indexname=a;set=items;" + first,
+            "sindex-create:namespace=test;indexname=b;" + second);
+  }
+
+  @Test
+  void restoreOfASetCreatesOnlyItsIndexes() {
+    JobPlan plan = run(JobStep.PLAN_RESTORE, backUpAndRestore(ExistingRecords.FAIL, "items"));
+
+    assertThat(plan.files().get("indexes")).hasLineCount(1).contains("indexname=a;");
+  }
+
+  @Test
+  void rejectedIndexIsAWarning() {
+    facts.put("created", "OK\nERROR:4:bad\n");
+
+    assertThat(run(JobStep.JUDGE_RESTORE, backUpAndRestore(ExistingRecords.FAIL)).report())
+        .contains("\"warnings\":[\"Index b was not restored: ERROR:4:bad\"]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KEEP,filename=a.lua,true", "KEEP,'',false", "OVERWRITE,filename=a.lua,false"})
+  void partialRestoreKeepsTheUdfsOfTheCluster(
+      ExistingRecords existing, String udfs, boolean keeps) {
+    JobTask restore = backUpAndRestore(existing);
+    facts.put("udfs", udfs + "\n");
+
+    assertThat(run(JobStep.PLAN_RESTORE, restore).files().get("restore/test"))
+        .contains("\"no-udfs\":" + keeps);
+    assertThat(run(JobStep.JUDGE_RESTORE, restore).report().contains("keeps its own UDFs"))
+        .isEqualTo(keeps);
+  }
+
+  @Test
+  void restoreThatMissesAUdfFails() {
+    facts.compute("restore/test", (_, report) -> report.replace("udf-read\":1", "udf-read\":0"));
+
+    assertThat(run(JobStep.JUDGE_RESTORE, backUpAndRestore(ExistingRecords.FAIL)).report())
+        .isEqualTo("JobFailed absctl read 0 of the 1 UDFs");
+  }
+}
