@@ -11,7 +11,6 @@ import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
-import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
@@ -94,24 +93,12 @@ record BackupPolicy(
     return new BackupOrigin(
         cluster.uid(),
         noLossSince(cluster),
-        maxDropPercent(),
+        RetentionPolicy.maxDropPercent(destination(), observed),
         List.copyOf(cluster.spec().lifecycle().cacheNamespaces()));
   }
 
   private Instant noLossSince(ClusterResource cluster) {
     return cluster.status().milestones().noLossSince().orElse(observed.statusTime());
-  }
-
-  /** All backups of a cluster in one store share a history, so its strictest schedule decides. */
-  private int maxDropPercent() {
-    Optional<String> store = Optional.of(destination().url());
-    return observed
-        .othersOfCluster(BackupResource.Schedule.class)
-        .map(BackupResource.Schedule::spec)
-        .filter(spec -> spec.backup().destination().map(BackupDestination::url).equals(store))
-        .mapToInt(spec -> spec.retention().maxRecordDropPercent())
-        .min()
-        .orElse(BackupScheduleSpec.DEFAULT_MAX_RECORD_DROP_PERCENT);
   }
 
   private Optional<BackupHistory.Restore> lastRestore(ClusterResource cluster) {

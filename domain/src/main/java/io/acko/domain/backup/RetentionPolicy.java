@@ -50,6 +50,18 @@ final class RetentionPolicy {
         .max(Comparator.naturalOrder());
   }
 
+  /** All backups of a cluster in one store share a history, so its strictest schedule decides. */
+  static int maxDropPercent(BackupDestination destination, BackupObservation observed) {
+    Optional<String> store = Optional.of(destination.url());
+    return observed
+        .othersOfCluster(BackupResource.Schedule.class)
+        .map(BackupResource.Schedule::spec)
+        .filter(spec -> spec.backup().destination().map(BackupDestination::url).equals(store))
+        .mapToInt(spec -> spec.retention().maxRecordDropPercent())
+        .min()
+        .orElse(BackupScheduleSpec.DEFAULT_MAX_RECORD_DROP_PERCENT);
+  }
+
   /** Returns the backup that a person has confirmed. */
   static Optional<BackupId> confirmed(BackupResource.Schedule schedule) {
     return BackupId.parse(

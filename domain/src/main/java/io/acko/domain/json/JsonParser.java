@@ -30,20 +30,20 @@ public final class JsonParser {
 
   private static JsonValue value(CharBuffer in, int depth) {
     require(depth < MAX_DEPTH);
-    if (skipToken(in, "{")) {
+    if (skipToken(in, '{')) {
       JsonObjectBuilder object = JsonObject.build();
-      for (boolean first = true; !skipToken(in, "}"); first = false) {
-        require(first || skipToken(in, ","));
+      for (boolean first = true; !skipToken(in, '}'); first = false) {
+        require(first || skipToken(in, ','));
         String name = string(in);
-        require(skipToken(in, ":"));
+        require(skipToken(in, ':'));
         object.put(name, value(in, depth + 1));
       }
       return object.build();
     }
-    if (skipToken(in, "[")) {
+    if (skipToken(in, '[')) {
       List<JsonValue> items = new ArrayList<>();
-      while (!skipToken(in, "]")) {
-        require(items.isEmpty() || skipToken(in, ","));
+      while (!skipToken(in, ']')) {
+        require(items.isEmpty() || skipToken(in, ','));
         items.add(value(in, depth + 1));
       }
       return JsonArray.of(items);
@@ -64,21 +64,21 @@ public final class JsonParser {
   }
 
   private static String string(CharBuffer in) {
-    require(skipToken(in, "\""));
+    require(skipToken(in, '"'));
     StringBuilder out = new StringBuilder();
-    while (!skip(in, "\"")) {
-      if (skip(in, "\\u")) {
+    for (char next = take(in); next != '"'; next = take(in)) {
+      if (next != '\\') {
+        out.append(next);
+      } else if (skip(in, 'u')) {
         out.append((char) Integer.parseInt(take(in, 4), 16));
-      } else if (skip(in, "\\")) {
-        out.append(ESCAPED.charAt(ESCAPES.indexOf(take(in, 1).charAt(0))));
       } else {
-        out.append(take(in, 1).charAt(0));
+        out.append(ESCAPED.charAt(ESCAPES.indexOf(take(in))));
       }
     }
     return out.toString();
   }
 
-  private static boolean skipToken(CharBuffer in, String token) {
+  private static boolean skipToken(CharBuffer in, char token) {
     skipWhitespace(in);
     return skip(in, token);
   }
@@ -89,11 +89,15 @@ public final class JsonParser {
     }
   }
 
-  private static boolean skip(CharBuffer in, String token) {
-    boolean found =
-        in.length() >= token.length() && token.contentEquals(in.subSequence(0, token.length()));
-    in.position(in.position() + (found ? token.length() : 0));
+  private static boolean skip(CharBuffer in, char token) {
+    boolean found = !in.isEmpty() && in.charAt(0) == token;
+    in.position(in.position() + (found ? 1 : 0));
     return found;
+  }
+
+  private static char take(CharBuffer in) {
+    require(!in.isEmpty());
+    return in.get();
   }
 
   private static String take(CharBuffer in, int length) {

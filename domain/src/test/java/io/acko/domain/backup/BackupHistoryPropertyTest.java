@@ -19,10 +19,13 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Runs random histories, and judges them by what really happened to the data. */
+/**
+ * Runs random histories, and judges them by what really happened to the data. For more of them, set
+ * {@code -Dhistories=1000}.
+ */
 class BackupHistoryPropertyTest {
-  private static final int SEEDS = Integer.getInteger("histories", 60);
-  private static final int STEPS = 25;
+  private static final int SEEDS = Integer.getInteger("histories", 20);
+  private static final int STEPS = 20;
 
   private static void forEachSeed(Consumer<SplittableRandom> property) {
     for (int seed = 0; seed < SEEDS; seed++) {

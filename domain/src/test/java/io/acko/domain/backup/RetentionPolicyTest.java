@@ -2,12 +2,27 @@ package io.acko.domain.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.BackupFixtures;
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
 import io.acko.domain.backup.job.JobResult;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.BackupScheduleSpec;
+import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.BackupState;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.JobAttempts;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.List;
@@ -61,6 +76,73 @@ class RetentionPolicyTest {
         new JobResult.Listed(6, days(1, 2, 3), Optional.empty(), List.of());
 
     assertThat(select("{\"maxCount\":4}", truncated)).isEqualTo(days(1, 2));
+  }
+
+  @Test
+  void strictestScheduleOfTheClusterAndStoreSetsTheToleratedDrop() {
+    BackupObservation observed =
+        observe(
+            BackupFixtures.backup("manual", BackupStatus.NONE),
+            schedule("demo", "backups", 80, BackupScheduleStatus.NONE),
+            schedule("demo", "backups", 60, BackupScheduleStatus.NONE),
+            schedule("demo", "archive", 10, BackupScheduleStatus.NONE),
+            schedule("other", "backups", 20, BackupScheduleStatus.NONE));
+
+    assertThat(RetentionPolicy.maxDropPercent(new BackupDestination.Pvc("backups", ""), observed))
+        .isEqualTo(60);
+    assertThat(RetentionPolicy.maxDropPercent(new BackupDestination.Pvc("unused", ""), observed))
+        .isEqualTo(33);
+  }
+
+  @Test
+  void scheduleWithAKeptBackupIsReadyAndNamesIt() {
+    var status =
+        new BackupScheduleStatus(
+            1,
+            List.of(),
+            JobAttempts.NONE,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            days(3));
+
+    BackupPlan plan =
+        new BackupPlanner(CircuitBreakerConfig.DEFAULT)
+            .plan(observe(schedule("demo", "backups", 33, status)));
+
+    var update = (BackupWrite.UpdateStatus) plan.writes().getFirst();
+    BackupScheduleStatus written = ((BackupResource.Schedule) update.resource()).status();
+    assertThat(written.kept()).isEqualTo(days(3));
+    assertThat(written.conditions().getFirst().status()).isEqualTo(Condition.Status.TRUE);
+    assertThat(written.conditions().getFirst().message())
+        .contains(days(3).getFirst().text(), BackupScheduleSpec.CONFIRM);
+  }
+
+  private static BackupResource.Schedule schedule(
+      String cluster, String claim, int percent, BackupScheduleStatus status) {
+    return new BackupResource.Schedule(
+        BackupMetadata.read(
+            BackupKind.SCHEDULE,
+            Doc.of("{metadata: {namespace: data, name: nightly, generation: 1}}")),
+        BackupScheduleSpec.read(
+            Doc.of(
+                "{clusterName: %s, schedule: daily, destination: {pvc: {claimName: %s}}, retention: {maxRecordDropPercent: %d}}"
+                    .formatted(cluster, claim, percent))),
+        status);
+  }
+
+  private static BackupObservation observe(BackupResource resource, BackupResource... others) {
+    return new BackupObservation(
+        resource,
+        List.of(others),
+        Optional.of(TestCluster.stable(Clusters.spec(1)).observed()),
+        ObservedJob.NONE,
+        _ -> new Reading.Known<>(NOW.plusSeconds(60)),
+        Optional.empty(),
+        NOW);
   }
 
   @Test
