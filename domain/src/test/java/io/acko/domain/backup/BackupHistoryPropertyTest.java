@@ -6,6 +6,7 @@ import static io.acko.domain.backup.ScheduledStore.SCHEDULE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.acko.domain.PropertySeed;
 import io.acko.domain.backup.ScheduledStore.Damage;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.spec.BackupId;
@@ -28,9 +29,11 @@ class BackupHistoryPropertyTest {
   private static final int STEPS = 20;
 
   private static void forEachSeed(Consumer<SplittableRandom> property) {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed = PropertySeed.VALUE; seed < PropertySeed.VALUE + SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      assertThatCode(() -> property.accept(random)).as("seed %d", seed).doesNotThrowAnyException();
+      assertThatCode(() -> property.accept(random))
+          .as("-Dproperty.seed=%d", seed)
+          .doesNotThrowAnyException();
     }
   }
 
@@ -39,8 +42,12 @@ class BackupHistoryPropertyTest {
     Set<String> outcomes = new HashSet<>();
     forEachSeed(random -> new RandomHistory(random, outcomes).run());
 
-    assertThat(outcomes)
-        .contains("deleted", "kept", "found", "BackupDamaged", "BackupNotFound", "afterUnreadable");
+    // A random seed may miss an outcome by chance.
+    if (PropertySeed.VALUE == 1) {
+      assertThat(outcomes)
+          .contains(
+              "deleted", "kept", "found", "BackupDamaged", "BackupNotFound", "afterUnreadable");
+    }
   }
 
   @Test
