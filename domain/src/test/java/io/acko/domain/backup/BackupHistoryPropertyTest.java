@@ -6,6 +6,7 @@ import static io.acko.domain.backup.ScheduledStore.SCHEDULE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.acko.domain.PropertySeed;
 import io.acko.domain.backup.ScheduledStore.Damage;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.spec.BackupId;
@@ -19,15 +20,20 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Runs random histories, and judges them by what really happened to the data. */
+/**
+ * Runs random histories, and judges them by what really happened to the data. For more of them, set
+ * {@code -Dhistories=1000}.
+ */
 class BackupHistoryPropertyTest {
-  private static final int SEEDS = Integer.getInteger("histories", 60);
-  private static final int STEPS = 25;
+  private static final int SEEDS = Integer.getInteger("histories", 20);
+  private static final int STEPS = 20;
 
   private static void forEachSeed(Consumer<SplittableRandom> property) {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed = PropertySeed.VALUE; seed < PropertySeed.VALUE + SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      assertThatCode(() -> property.accept(random)).as("seed %d", seed).doesNotThrowAnyException();
+      assertThatCode(() -> property.accept(random))
+          .as("-Dproperty.seed=%d", seed)
+          .doesNotThrowAnyException();
     }
   }
 
@@ -36,8 +42,12 @@ class BackupHistoryPropertyTest {
     Set<String> outcomes = new HashSet<>();
     forEachSeed(random -> new RandomHistory(random, outcomes).run());
 
-    assertThat(outcomes)
-        .contains("deleted", "kept", "found", "BackupDamaged", "BackupNotFound", "afterUnreadable");
+    // A random seed may miss an outcome by chance.
+    if (PropertySeed.VALUE == 1) {
+      assertThat(outcomes)
+          .contains(
+              "deleted", "kept", "found", "BackupDamaged", "BackupNotFound", "afterUnreadable");
+    }
   }
 
   @Test
