@@ -59,6 +59,17 @@ class StoreDecisionsTest {
     assertThat(store.backups()).containsExactly(full, next);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void dropDoesNotEndWhenTheBackupBeforeItBecomesUnreadable(Damage damage) {
+    BackupId full = store.backUp(1000);
+    store.backUp(0);
+    store.damage(full, damage);
+
+    assertThat(store.state(store.backUp(0))).isEqualTo(BackupState.PREVIOUS_UNREADABLE);
+    assertThat(store.found()).isEqualTo("BackupDamaged");
+  }
+
   @Test
   void appendedLineBreakIsNotDamage() {
     BackupId full = store.backUp(1000);

@@ -199,7 +199,14 @@ public final class BackupHistory {
     if (!isUninterrupted(previous.state())) {
       return previous.state();
     }
-    return hasDropped(references(), origin, data) ? BackupState.RECORDS_DROPPED : BackupState.GOOD;
+    if (hasDropped(references(), origin, data)) {
+      return BackupState.RECORDS_DROPPED;
+    }
+    // The backup that showed the drop may be the one that can no longer be read.
+    boolean recoveryUnknown =
+        previous.state() == BackupState.RECORDS_DROPPED
+            && past.stream().anyMatch(one -> one.state().isUnreadable() && !isSettled(one.id()));
+    return recoveryUnknown ? BackupState.PREVIOUS_UNREADABLE : BackupState.GOOD;
   }
 
   private static Optional<BackupState> interruption(BackupOrigin earlier, BackupOrigin later) {

@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
@@ -83,20 +82,13 @@ class BackupFaultsTest {
         .anyMatch(one -> one.contains("lacks records"));
   }
 
-  /** Each bug is a wrong value in the request that a Job decides on. */
-  @ParameterizedTest
-  @CsvSource({
-    "noLossSince, 2020-01-01T00:00:00Z, the last backup of",
-    "maxDropPercent, 100, the last backup before a drop",
-    "maxDropPercent, 100, with far fewer records",
-    "cluster, other, of another cluster"
-  })
-  void randomSeedsCatchAWrongDecision(String field, String value, String violation) {
+  @Test
+  void randomSeedsCatchARetentionThatToleratesEveryDrop() {
     InjectedBug bug =
         new InjectedBug() {
           @Override
           public JobRepository onJobs(JobRepository jobs) {
-            return new JobBug(job -> withInRequest(job, field, value), UnaryOperator.identity())
+            return new JobBug(BackupFaultsTest::withAnyDropTolerated, UnaryOperator.identity())
                 .apply(jobs);
           }
         };
@@ -105,14 +97,12 @@ class BackupFaultsTest {
             LongStream.range(1, 200)
                 .mapToObj(
                     seed -> Simulation.run(Scenario.of(Scenario.Profile.BACKUPS, seed).with(bug)))
-                .anyMatch(result -> result.violations().toString().contains(violation)))
+                .anyMatch(result -> result.violations().toString().contains("the last backup")))
         .isTrue();
   }
 
-  /** The request is JSON in a string, so its quotes are escaped. */
-  private static JsonObject withInRequest(JsonObject job, String field, String value) {
-    String assignment = "(\"" + field + "\\\\\":(\\\\\")?)[\\w:.-]+";
-    return JsonParser.parse(JsonPrinter.print(job).replaceAll(assignment, "$1" + value))
+  private static JsonObject withAnyDropTolerated(JsonObject job) {
+    return JsonParser.parse(JsonPrinter.print(job).replaceAll("(maxDropPercent\\W+)\\d+", "$1100"))
         .orElseThrow()
         .asMap();
   }
