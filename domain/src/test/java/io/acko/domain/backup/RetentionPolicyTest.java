@@ -110,7 +110,7 @@ class RetentionPolicyTest {
             days(3));
 
     BackupPlan plan =
-        new BackupPlanner(CircuitBreakerConfig.DEFAULT)
+        new BackupPlanner(CircuitBreakerConfig.DEFAULT, "acko")
             .plan(observe(schedule("demo", "backups", 33, status)));
 
     var update = (BackupWrite.UpdateStatus) plan.writes().getFirst();
