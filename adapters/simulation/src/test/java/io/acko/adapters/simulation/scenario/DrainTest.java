@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.api.Pod;
 import io.acko.adapters.simulation.api.SimulationTest;
@@ -96,6 +97,8 @@ class DrainTest {
   @Test
   @Tag("full")
   void onlyPdbBlocksRandomEvictions() {
+    // The test deletes the PDB, to show that it was the only obstacle.
+    cluster.expectViolations("EvictionOracle");
     ClientLoad many = new ClientLoad(env, "test", 1_000, TIMEOUT, "many");
     many.fill();
     cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.0"));
@@ -124,8 +127,9 @@ class DrainTest {
     assertThat(new NodeDrains(env).run(mode, 3, TIMEOUT)).isEqualTo(3);
 
     cluster.await(() -> new TrueClusterHealth(env).isHealthy());
-    assertThat(cluster.records().written()).isPositive();
-    assertThat(cluster.client().missing()).isZero();
+    assertThat(cluster.client().client().audit())
+        .isNotEmpty()
+        .hasOnlyElementsOfType(AuditResult.Kept.class);
   }
 
   @Test

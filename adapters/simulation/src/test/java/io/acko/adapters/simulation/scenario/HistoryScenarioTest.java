@@ -155,6 +155,8 @@ class HistoryScenarioTest {
 
   @Test
   void returningNodeAppliesTheEvictionThatItMissed() {
+    // The test evicts acknowledged records by hand.
+    cluster.expectViolations("HistoryOracle");
     spec.pvcs(true).expiration(true);
     create();
     load.addEvictable(100);

@@ -98,6 +98,8 @@ class InPlaceChangeTest {
 
   @Test
   void rolloutRestartIsReported() {
+    // This oracle compares the pods with the template, whose edit the operator rightly ignores.
+    cluster.expectViolations("StatusAccuracyOracle");
     JsonObject annotations =
         JsonObject.of(
             "kubectl.kubernetes.io/restartedAt",

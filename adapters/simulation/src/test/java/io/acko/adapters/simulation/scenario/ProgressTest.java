@@ -140,6 +140,9 @@ class ProgressTest {
   @Test
   @Tag("full")
   void stalledMigrationLosesItsEstimateAndCostsNoWrites() {
+    // The test changes a setting by hand, and this oracle takes any reported drift for a false
+    // alarm.
+    cluster.expectViolations("StatusAccuracyOracle");
     beginChange(spec -> spec.image(IMAGE));
     cluster.await(
         () ->
