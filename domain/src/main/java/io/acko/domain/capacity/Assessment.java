@@ -71,6 +71,13 @@ public record Assessment(
     return before.holds() == HoldSupport.AVAILABLE && needsHold();
   }
 
+  /** Returns whether each breach is on a node that keeps running, and so keeps its old limits. */
+  public boolean breachesOnlyRunningNodes() {
+    return breaches().stream()
+        .flatMap(breach -> after.node(breach.pod()).stream())
+        .noneMatch(NodeCapacity::starts);
+  }
+
   /** Returns whether the copying would get all servers killed. Migrations ignore stop-writes. */
   public boolean exhaustsMemory() {
     return breaches().stream().anyMatch(breach -> breach.limit() == Limit.POD_MEMORY);

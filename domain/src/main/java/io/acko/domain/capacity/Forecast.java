@@ -39,7 +39,8 @@ public record Forecast(List<Usage> usages) {
         });
     return new Forecast(
         layout.nodes().stream()
-            .flatMap(node -> new NodeForecast(node, shares).usages().stream())
+            .flatMap(
+                node -> new NodeForecast(node, shares, layout::returningBytes).usages().stream())
             .toList());
   }
 

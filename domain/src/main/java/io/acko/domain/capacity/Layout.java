@@ -54,10 +54,22 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
   }
 
   Layout withLimits(String namespace, UnaryOperator<NamespaceLimits> change) {
-    return withEach(
-        node ->
-            node.withStorage(
-                namespace, storage -> storage.withLimits(change.apply(storage.limits()))));
+    return withEach(node -> node.withLimits(namespace, change));
+  }
+
+  /**
+   * Returns the most that a running node receives of the removed records that cold starts load.
+   * They migrate to the other replicas, and the last node of a rolling restart gets all of its own.
+   */
+  double returningBytes(String namespace) {
+    if (replicas.getOrDefault(namespace, 1) == 1) {
+      return 0;
+    }
+    return nodes.stream()
+        .filter(NodeCapacity::starts)
+        .mapToDouble(node -> node.deadBytes(namespace))
+        .max()
+        .orElse(0);
   }
 
   /** Returns the part of one replica that the fullest node holds on average, up to 1. */

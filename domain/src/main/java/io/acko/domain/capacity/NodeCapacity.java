@@ -60,9 +60,7 @@ public record NodeCapacity(
         || !(change.context() instanceof GetConfigContext.Namespace(String namespace))) {
       return this;
     }
-    return withStorage(
-        namespace,
-        storage -> storage.withLimits(storage.limits().with(setting.get(), value.get())));
+    return withLimits(namespace, limits -> limits.with(setting.get(), value.get()));
   }
 
   NodeCapacity running() {
@@ -83,6 +81,15 @@ public record NodeCapacity(
     SortedMap<String, NodeStorage> changed = new TreeMap<>(namespaces);
     changed.computeIfPresent(namespace, (_, storage) -> change.apply(storage));
     return new NodeCapacity(pod, id, changed, memory, starts);
+  }
+
+  NodeCapacity withLimits(String namespace, UnaryOperator<NamespaceLimits> change) {
+    return withStorage(namespace, storage -> storage.withLimits(change.apply(storage.limits())));
+  }
+
+  double deadBytes(String namespace) {
+    NodeStorage storage = namespaces.get(namespace);
+    return storage == null ? 0 : storage.deadBytes();
   }
 
   NodeCapacity withPodLimit(double bytes) {

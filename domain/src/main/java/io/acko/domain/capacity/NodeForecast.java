@@ -4,6 +4,7 @@ import io.acko.domain.observation.CapacitySetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /** Compares the records of one node with its limits, as the server does (8.1.2, nsup.c). */
 final class NodeForecast {
@@ -27,13 +28,20 @@ final class NodeForecast {
     }
   }
 
+  /** For a node to which no removed records return from others. */
   NodeForecast(NodeCapacity node, Map<String, Load> shares) {
+    this(node, shares, _ -> 0);
+  }
+
+  NodeForecast(
+      NodeCapacity node, Map<String, Load> shares, ToDoubleFunction<String> returningBytes) {
     this.node = node;
     shares.forEach(
         (name, share) -> {
           NodeStorage storage = node.namespaces().get(name);
           if (storage != null) {
-            namespaces.add(held(name, storage, share));
+            double dead = node.starts() ? storage.deadBytes() : returningBytes.applyAsDouble(name);
+            namespaces.add(held(name, storage, share, dead));
           }
         });
   }
@@ -49,8 +57,7 @@ final class NodeForecast {
   }
 
   /** Dead records that a cold start loads were part of the overhead until then. */
-  private Held held(String name, NodeStorage storage, Load share) {
-    double dead = node.starts() ? storage.deadBytes() : 0;
+  private static Held held(String name, NodeStorage storage, Load share, double dead) {
     Load load = share.plusBytes(dead);
     double overhead =
         Math.max((double) storage.limits().leastOverheadBytes(), storage.overheadBytes() - dead);

@@ -16,6 +16,7 @@ final class Remedies {
   private static final double RESERVE = 1.03;
 
   private static final int MAX_ENLARGEMENT = 1024;
+  private static final String WAIT = "wait until then";
   private static final String REVERT = "revert the edit, ";
 
   private final Assessment assessment;
@@ -33,8 +34,9 @@ final class Remedies {
     if (breaches.isEmpty()) {
       return List.of();
     }
-    if (breaches.stream().anyMatch(breach -> breach.limit() == Limit.EVICTION_CUTOFF)) {
-      return Stream.concat(Stream.of("wait until then"), resetCutoff().stream()).toList();
+    Optional<Usage> cutoff = breaches.stream().filter(Remedies::isCutoff).findFirst();
+    if (cutoff.isPresent()) {
+      return endCutoff(cutoff.get().namespace());
     }
     return Stream.of(morePods(), higherLimits(), largerStorage(), refill())
         .flatMap(Optional::stream)
@@ -47,14 +49,28 @@ final class Remedies {
     return assessment.with(layout).breaches().isEmpty();
   }
 
-  private Optional<String> resetCutoff() {
-    String namespace = breaches.getFirst().namespace();
-    if (assessment.withoutCutoff(namespace).breaches().stream()
-        .anyMatch(breach -> breach.namespace().equals(namespace))) {
-      return Optional.empty();
+  private static boolean isCutoff(Usage breach) {
+    return breach.limit() == Limit.EVICTION_CUTOFF;
+  }
+
+  /** Without the cutoff a start loads the evicted records again, so they may need room first. */
+  private List<String> endCutoff(String namespace) {
+    String reset = "run asinfo -v 'eviction-reset:namespace=%s' in one pod".formatted(namespace);
+    Assessment afterReset = assessment.withoutCutoff(namespace);
+    boolean fitsAfterReset =
+        afterReset.breaches().stream().noneMatch(breach -> breach.namespace().equals(namespace));
+    if (breaches.stream().allMatch(Remedies::isCutoff)) {
+      return fitsAfterReset ? List.of(WAIT, reset) : List.of(WAIT);
     }
-    return Optional.of(
-        "run asinfo -v 'eviction-reset:namespace=%s' in one pod".formatted(namespace));
+    if (fitsAfterReset) {
+      return List.of(reset);
+    }
+
+    List<String> room = new Remedies(afterReset).find();
+    return room.stream()
+        .filter(remedy -> !remedy.equals(WAIT))
+        .map(remedy -> remedy + ", then " + reset)
+        .toList();
   }
 
   private Optional<String> morePods() {
@@ -133,7 +149,7 @@ final class Remedies {
               ? Optional.of(
                   new Edit(
                       "%s to %dMi".formatted(breach.limit().setting(), mebibytes),
-                      layout.withEach(node -> node.withPodLimit((double) bytes))))
+                      restartedWith(layout, node -> node.withPodLimit((double) bytes))))
               : Optional.empty();
       case EVICTION_CUTOFF, FREE_BLOCKS -> Optional.empty();
     };
@@ -166,9 +182,11 @@ final class Remedies {
     LongPredicate isEnough =
         blocks ->
             fits(
-                assessment
-                    .after()
-                    .withLimits(breach.namespace(), one -> one.withAtLeast(blocks * step)));
+                restartedWith(
+                    assessment.after(),
+                    node ->
+                        node.withLimits(
+                            breach.namespace(), one -> one.withAtLeast(blocks * step))));
     long tooFew = limits.totalBytes() / step;
     long enough = tooFew * MAX_ENLARGEMENT;
     if (!isEnough.test(enough)) {
@@ -212,6 +230,14 @@ final class Remedies {
       return Optional.empty();
     }
     return Optional.of("for a restart, use spec.lifecycle.onPlannedRestart: Refill");
+  }
+
+  /** In a rolling restart, the nodes that have not started yet keep their storage and memory. */
+  private Layout restartedWith(Layout layout, UnaryOperator<NodeCapacity> edit) {
+    if (assessment.change() != Assessment.Change.START) {
+      return layout.withEach(edit);
+    }
+    return layout.withEach(node -> node.starts() ? edit.apply(node) : node);
   }
 
   /** Larger storage and more memory need a rolling restart, which must fit without them. */

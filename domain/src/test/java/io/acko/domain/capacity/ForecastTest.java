@@ -102,6 +102,22 @@ class ForecastTest {
   }
 
   @Test
+  void returningRecordsAlsoFillTheNodesThatStillHaveTheirOldStorage() {
+    Assessment enlarged =
+        cluster(Limit.USED, TIGHT)
+            .starting(
+                LAST,
+                node ->
+                    node.withStorage(
+                            NAME, one -> new NodeStorage(one.limits(), 0, DATA / 3, DATA / 3))
+                        .withLimits(NAME, limits -> limits.withAtLeast(2 * limits.totalBytes()))
+                        .restarted(List.of()));
+
+    assertThat(enlarged.breaches()).extracting(Usage::pod).containsExactlyInAnyOrder("a", "b");
+    assertThat(enlarged.advice()).contains("stop-writes-used-pct").doesNotContain("filesize");
+  }
+
+  @Test
   void changeThatAddsRoomPassesAlthoughTheLimitStaysExceeded() {
     ClusterCapacity full = cluster(Limit.USED, 0.5);
 
@@ -158,7 +174,8 @@ class ForecastTest {
     Forecast start = assess(Limit.USED, TIGHT, Kind.COLD_START).forecast();
 
     assertThat(away.podsAt(away.peaks().getFirst())).containsExactly("a", "b");
-    assertThat(start.podsAt(start.peaks().getFirst())).isEqualTo(LAST);
+    // The records that return migrate to the other replicas.
+    assertThat(start.podsAt(start.peaks().getFirst())).isEqualTo(PODS);
   }
 
   @Test

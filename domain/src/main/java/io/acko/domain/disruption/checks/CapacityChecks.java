@@ -18,9 +18,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks by the forecast that a disruption makes no node evict records or stop writes. */
 public final class CapacityChecks {
+  /** Why the usage is not known for a while after a migration. */
+  public static final String RECOUNTING =
+      "the nodes are still freeing and counting what they held in the last migration";
+
   /** Defragmentation frees the blocks of the partitions that a node has given back. */
   private static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
 
@@ -43,10 +48,24 @@ public final class CapacityChecks {
     if (isRecounting(context)
         && !(checkNoRecordsEvicted(context, forecast).isEmpty()
             && checkCapacity(context, forecast).isEmpty())) {
-      return List.of(
-          "the nodes are still freeing and counting what they held in the last migration");
+      return List.of(RECOUNTING);
     }
     return List.of();
+  }
+
+  /**
+   * Returns whether an eviction is forecast only for lack of a current count: every node found
+   * records without a TTL in its last nsup cycle, and a migration has changed its share since.
+   */
+  public static boolean awaitsTtlCount(SafetyContext context, Usage breach) {
+    return breach.evicts()
+        && isRecounting(context)
+        && context.nodes().stream()
+            .flatMap(node -> node.namespaces().known().stream())
+            .flatMap(all -> Stream.ofNullable(all.get(breach.namespace())))
+            .allMatch(
+                one ->
+                    !one.hasExpirations() && !one.storage().contents().recordsWithoutTtl().is(0L));
   }
 
   /** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */
@@ -118,7 +137,7 @@ public final class CapacityChecks {
   /** A restart that adds room may stop writes if a node is full already, or nothing else helps. */
   static boolean mayStopWrites(SafetyContext context, Assessment assessment, boolean hasFullNode) {
     return context.effect().returns() == Effect.Returns.AS_SPECIFIED
-        && assessment.change() == Assessment.Change.ABSENCE
+        && assessment.breachesOnlyRunningNodes()
         && !assessment.isHeld()
         && !assessment.exhaustsMemory()
         && assessment.breaches(Limit.Outcome.STOPS_WRITES).keySet().stream()

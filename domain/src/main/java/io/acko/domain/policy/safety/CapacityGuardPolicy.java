@@ -4,6 +4,7 @@ import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.checks.CapacityChecks;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.Reading;
@@ -47,6 +48,10 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     for (Assessment rack : racks) {
       for (Usage breach : rack.breaches()) {
         if (!consent.covered().contains(breach.namespace())) {
+          if (CapacityChecks.awaitsTtlCount(context.safety(), breach)) {
+            return PolicyResult.waitFor(
+                Reason.USAGE_UNKNOWN, NOT_APPLIED + CapacityChecks.RECOUNTING, RECHECK);
+          }
           List<String> names = List.of(breach.namespace());
           // The annotation also covers an eviction in another rack.
           boolean evicts =

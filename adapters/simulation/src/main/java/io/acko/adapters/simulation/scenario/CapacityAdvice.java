@@ -13,11 +13,15 @@ record CapacityAdvice(String text) {
   private static final Pattern COMMAND = Pattern.compile("asinfo -v '([^']+)'");
   private static final Pattern SEPARATOR = Pattern.compile(", or |; ");
 
-  /** Returns the alternatives other than to wait for days, to give up or to accept a loss. */
+  /**
+   * Returns the alternatives other than to wait for days, to refill, to give up or to accept a
+   * loss.
+   */
   static List<CapacityAdvice> in(String message) {
     return SEPARATOR
         .splitAsStream(message)
         .filter(text -> EDIT.matcher(text).find() || COMMAND.matcher(text).find())
+        .filter(text -> !text.contains("onPlannedRestart"))
         .map(CapacityAdvice::new)
         .toList();
   }

@@ -34,6 +34,7 @@ final class HistoryLoad {
   private final RandomStream random;
   private final Set<String> deleted = new TreeSet<>();
   private boolean started;
+  private boolean truncates = true;
   private long writes;
 
   HistoryLoad(SimulationEnvironment env, OracleSet oracles) {
@@ -90,6 +91,14 @@ final class HistoryLoad {
     load.beginUpdates();
   }
 
+  /**
+   * Ends the truncations. No statistic counts truncated records, so the first one after a start
+   * rightly changes the forecast for a restart, and with it the status and the PDB.
+   */
+  void stopTruncating() {
+    truncates = false;
+  }
+
   /** Writes records that outlive the run unless they are evicted. */
   void addEvictable(int count) {
     for (int i = 0; i < count; i++) {
@@ -110,7 +119,7 @@ final class HistoryLoad {
       write(key, Duration.ZERO);
     } else if (choice < 0.98) {
       writeExpiring("session-" + writes);
-    } else {
+    } else if (truncates) {
       truncateAndRefillSet();
     }
     deleteAgainIfRequested();

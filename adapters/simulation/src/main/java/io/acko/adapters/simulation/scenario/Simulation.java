@@ -115,6 +115,7 @@ public final class Simulation implements OperatorListener {
       user.decideScaleDowns(load::hasLostWrites);
     }
     stopFaults();
+    load.stopTruncating();
     env.engine().run(RECONCILE_TIME);
     // The deadline includes the breaker's delay, so that has to be in the status first.
     env.engine()
@@ -122,8 +123,8 @@ public final class Simulation implements OperatorListener {
     oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
     settle();
     // Faults can delay the advice until now, and the cluster is not idle while the user follows it.
-    if (runsCommands && user.advisedInfoCommand().isPresent()) {
-      env.engine().runUntil(() -> user.advisedInfoCommand().isEmpty(), SETTLING);
+    if (runsCommands && user.hasAdviceToFollow()) {
+      env.engine().runUntil(() -> !user.hasAdviceToFollow(), SETTLING);
       oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
       settle();
     }

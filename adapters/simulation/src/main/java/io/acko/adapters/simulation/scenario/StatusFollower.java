@@ -78,9 +78,7 @@ final class StatusFollower {
     wasAtThreshold |=
         env.aerospike().mesh().running().stream().anyMatch(StatusFollower::isAtThreshold)
             || advisedInfoCommand().filter(text -> text.startsWith("eviction-reset")).isPresent();
-    if (wasAtThreshold) {
-      makeRoomForDeadRecords();
-    }
+    advisedThreshold().ifPresent(this::setThreshold);
     advisedInfoCommand()
         .ifPresent(
             command ->
@@ -101,19 +99,24 @@ final class StatusFollower {
   }
 
   /** A disk that was filled to the threshold keeps the records that were removed since. */
-  private void makeRoomForDeadRecords() {
-    Optional<String> percent = blocked().flatMap(blocked -> find(THRESHOLD, blocked.message()));
-    if (percent.isPresent()) {
-      env.user()
-          .spec()
-          .storageEngine(
-              JsonObject.build().put("evict-used-pct", Long.parseLong(percent.get())).build());
-      env.user().applySpec();
+  private Optional<Long> advisedThreshold() {
+    if (!wasAtThreshold) {
+      return Optional.empty();
     }
+    return blocked().flatMap(blocked -> find(THRESHOLD, blocked.message())).map(Long::parseLong);
   }
 
-  /** Returns the info command that the status advises now, if there is one. */
-  Optional<String> advisedInfoCommand() {
+  private void setThreshold(long percent) {
+    env.user().spec().storageEngine(JsonObject.build().put("evict-used-pct", percent).build());
+    env.user().applySpec();
+  }
+
+  /** Returns whether {@link #runInfoCommands} would act on the present status. */
+  boolean hasAdviceToFollow() {
+    return advisedInfoCommand().isPresent() || advisedThreshold().isPresent();
+  }
+
+  private Optional<String> advisedInfoCommand() {
     return blocked().flatMap(blocked -> find(INFO_COMMAND, blocked.message()));
   }
 

@@ -80,7 +80,7 @@ public final class WhiteBoxCluster extends SimulatedCluster {
     return this;
   }
 
-  /** Lets the test continue after violations. At its end, each of these oracles must have one. */
+  /** Accepts the violations of these oracles. At the end of the test, each must have one. */
   public WhiteBoxCluster expectViolations(String oracle, String... more) {
     expectedViolations.add(oracle);
     expectedViolations.addAll(List.of(more));
@@ -117,7 +117,9 @@ public final class WhiteBoxCluster extends SimulatedCluster {
 
   @Override
   List<OracleViolation> unexpectedViolations() {
-    return expectedViolations.isEmpty() ? super.unexpectedViolations() : List.of();
+    return super.unexpectedViolations().stream()
+        .filter(violation -> !expectedViolations.contains(violation.oracle()))
+        .toList();
   }
 
   @Override

@@ -156,7 +156,8 @@ class ConsentTest {
   void oracleDetectsARequestThatNoLossJustifies() {
     cluster.spec().size(1).pvcs(true);
     begin();
-    cluster.expectViolations("ConsentOracle");
+    // The operator corrects the altered status in every reconcile.
+    cluster.expectViolations("ConsentOracle", "ApiBudgetOracle");
     env.operator().injectedBug(InjectedBugs.alteringStatus(ConsentTest::askingForConsent));
 
     cluster.edit(spec -> spec.protoFdMax(14_000)).advance(SETTLE_TIME);

@@ -132,7 +132,7 @@ class HibernationOracleTest {
 
   private void assertScaleToZeroIsDetected() {
     assertThat(cluster.status().operatorState().hibernation()).isPresent();
-    cluster.expectViolations("OneDisruptionOracle", "LastReplicaOracle");
+    cluster.expectViolations("OneDisruptionOracle", "LastReplicaOracle", "ConfirmationOracle");
     var store = env.kubernetes().store();
     env.user().pods().reversed().stream()
         .skip(1)

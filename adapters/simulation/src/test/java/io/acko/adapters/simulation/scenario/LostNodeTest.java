@@ -105,7 +105,7 @@ class LostNodeTest {
     loseNode(cluster, pod);
     cluster.advance(Duration.ofMinutes(1));
 
-    cluster.expectViolations("SingleWriterOracle");
+    cluster.expectViolations("SingleWriterOracle", "ConfirmationOracle");
     var _ =
         env.kubernetes().store().deleteByForce(StoreWriter.OPERATOR, pod.key(), WriteCondition.ANY);
     cluster.advance(Duration.ofMinutes(1));

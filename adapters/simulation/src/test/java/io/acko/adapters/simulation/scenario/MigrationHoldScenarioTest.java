@@ -181,7 +181,8 @@ class MigrationHoldScenarioTest {
     drain();
     cluster.stopOperator();
 
-    cluster.crashPod(cluster.pods().getFirst().name());
+    // Unlike after crashPod, the kubelet does not restart this server.
+    cluster.env().aerospike().kill(cluster.env().user().pods().getFirst().key());
     cluster.advance(Duration.ofSeconds(15));
 
     assertThat(servers()).hasSize(1).noneMatch(Server::holdsMigrations);

@@ -434,7 +434,7 @@ class RefillScenarioTest {
   @ValueSource(booleans = {true, false})
   @Tag("full")
   void refusesToEmptyADamagedPodAfterASecondFailure(boolean staysDown) {
-    Run run = new Run(cluster).damage(TARGET);
+    Run run = new Run(cluster).after(Duration.ofSeconds(10)).damage(TARGET);
     if (staysDown) {
       run.damage(PEER);
     }
