@@ -1,28 +1,21 @@
 package io.acko.domain.backup;
 
-import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.status.BackupPhase;
-import io.acko.domain.status.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The newest backup of a schedule, while it is pending or running. Its retries can last for hours
  * before its phase is {@code Failed}, so the schedule reports earlier that it cannot run.
  */
-record UnfinishedBackup(
-    BackupResource.Schedule schedule, BackupResource.Backup backup, Instant now) {
+record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
 
   /** Leaves time for an autoscaler to add a Kubernetes node, or for a volume to be attached. */
   private static final Duration START_GRACE = Duration.ofMinutes(5);
-
-  private static final Set<String> REASONS =
-      Set.of(BackupReason.JOB_CANNOT_START.text(), BackupReason.BACKUP_FAILED.text());
 
   /** Why a backup cannot run. */
   record Obstacle(BackupReason reason, String message) {}
@@ -35,15 +28,13 @@ record UnfinishedBackup(
         .filter(backup -> !backup.isCopy())
         .max(BackupResource.OLDEST_FIRST)
         .filter(backup -> unfinished.contains(backup.status().phase()))
-        .map(backup -> new UnfinishedBackup(schedule, backup, observed.now()));
+        .map(backup -> new UnfinishedBackup(backup, observed.now()));
   }
 
-  /** Returns empty during a routine wait, and after a single failure. */
+  /** Returns empty during a routine wait, and after a single quick failure. */
   Optional<Obstacle> obstacle() {
     String subject = "AerospikeBackup " + backup.metadata().name();
-    CircuitBreaker breaker = backup.attempts().breaker();
-    // Once reported, it stays reported between the attempts, so that Ready does not flap.
-    boolean failing = backup.keepsFailing() || (!breaker.isClean() && isReported());
+    boolean failing = backup.keepsFailing() || waitsAfterALongAttempt();
     if (cannotStart() && (failing || !now.isBefore(endOfGrace()))) {
       return Optional.of(
           new Obstacle(BackupReason.JOB_CANNOT_START, subject + backup.status().detail()));
@@ -52,7 +43,7 @@ record UnfinishedBackup(
       return Optional.of(
           new Obstacle(
               BackupReason.BACKUP_FAILED,
-              subject + " has failed and is being retried: " + breaker.message()));
+              subject + " has failed and is being retried" + backup.status().detail()));
     }
     return Optional.empty();
   }
@@ -65,17 +56,21 @@ record UnfinishedBackup(
   }
 
   private boolean cannotStart() {
-    Optional<String> reason = backup.status().ready().map(Condition::reason);
-    return reason.equals(Optional.of(BackupReason.JOB_CANNOT_START.text()));
+    return isPending() && backup.attempts().activeJob().isPresent();
   }
 
   private Instant endOfGrace() {
     return backup.status().startTime().orElse(backup.metadata().created()).plus(START_GRACE);
   }
 
-  private boolean isReported() {
-    return schedule.status().conditions().stream()
-        .map(Condition::reason)
-        .anyMatch(REASONS::contains);
+  /** Keeps {@code Ready} false between two attempts that cannot start. */
+  private boolean waitsAfterALongAttempt() {
+    return isPending()
+        && !backup.attempts().breaker().isClean()
+        && !now.isBefore(backup.metadata().created().plus(START_GRACE));
+  }
+
+  private boolean isPending() {
+    return backup.status().phase() == BackupPhase.PENDING;
   }
 }

@@ -127,8 +127,10 @@ class ScheduleReadinessTest {
       Failure failure = new Failure.PodFailed(FailureReason.JOB_FAILED, NO_STORE);
       breaker = breaker.failed(failure, now, CircuitBreakerConfig.DEFAULT).next();
     }
-    JobAttempts attempts = new JobAttempts(failures + 1, Optional.empty(), breaker);
-    String message = reason == BackupReason.JOB_CANNOT_START ? NO_SECRET : "";
+    boolean hasJob = reason == BackupReason.JOB_CANNOT_START || reason == BackupReason.JOB_RUNNING;
+    JobAttempts attempts =
+        new JobAttempts(failures + 1, hasJob ? Optional.of(name) : Optional.empty(), breaker);
+    String message = reason == BackupReason.JOB_CANNOT_START ? NO_SECRET : breaker.message();
     BackupStatus status =
         new JobProgress(state, reason.text(), message, attempts, List.of(), Requeue.ON_CHANGE)
             .status(BackupStatus.NONE.withAttempt(Clusters.UID, now), observe());
