@@ -40,7 +40,9 @@ public record Forecast(List<Usage> usages) {
     return new Forecast(
         layout.nodes().stream()
             .flatMap(
-                node -> new NodeForecast(node, shares, layout::returningBytes).usages().stream())
+                node ->
+                    new NodeForecast(node, shares, name -> layout.returningBytes(node, name))
+                        .usages().stream())
             .toList());
   }
 

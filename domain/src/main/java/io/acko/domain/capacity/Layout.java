@@ -58,18 +58,26 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
   }
 
   /**
-   * Returns the most that a running node receives of the removed records that cold starts load.
-   * They migrate to the other replicas, and the last node of a rolling restart gets all of its own.
+   * Returns how much a running node receives of the removed records that cold starts load, which
+   * migrate to the other replicas. A rolling restart goes on to the nodes that still have some.
    */
-  double returningBytes(String namespace) {
-    if (replicas.getOrDefault(namespace, 1) == 1) {
+  double returningBytes(NodeCapacity running, String namespace) {
+    double loaded =
+        nodes.stream()
+            .filter(NodeCapacity::starts)
+            .mapToDouble(node -> node.deadBytes(namespace))
+            .max()
+            .orElse(0);
+    if (loaded == 0) {
       return 0;
     }
-    return nodes.stream()
-        .filter(NodeCapacity::starts)
-        .mapToDouble(node -> node.deadBytes(namespace))
-        .max()
-        .orElse(0);
+
+    double onOthers =
+        without(List.of(running.pod())).nodes.stream()
+            .mapToDouble(node -> node.deadBytes(namespace))
+            .sum();
+    double commonPart = (replicas.getOrDefault(namespace, 1) - 1.0) / (nodes.size() - 1);
+    return Math.min(loaded, onOthers * commonPart);
   }
 
   /** Returns the part of one replica that the fullest node holds on average, up to 1. */

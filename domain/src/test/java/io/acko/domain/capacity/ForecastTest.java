@@ -103,18 +103,32 @@ class ForecastTest {
 
   @Test
   void returningRecordsAlsoFillTheNodesThatStillHaveTheirOldStorage() {
-    Assessment enlarged =
-        cluster(Limit.USED, TIGHT)
-            .starting(
-                LAST,
+    Assessment first = enlarging(LAST, /* withDeadRecords= */ PODS);
+    Assessment last = enlarging(LAST, /* withDeadRecords= */ LAST);
+
+    assertThat(first.breaches()).extracting(Usage::pod).containsExactlyInAnyOrder("a", "b");
+    assertThat(first.advice()).contains("stop-writes-used-pct").doesNotContain("filesize");
+    assertThat(last.breaches()).isEmpty();
+  }
+
+  private static Assessment enlarging(List<String> pods, List<String> withDeadRecords) {
+    ClusterCapacity cluster = cluster(Limit.USED, TIGHT);
+    Layout layout =
+        cluster
+            .layout()
+            .withEach(node -> node.withStorage(NAME, one -> NodeStorage.empty(one.limits())))
+            .with(
+                withDeadRecords,
                 node ->
                     node.withStorage(
-                            NAME, one -> new NodeStorage(one.limits(), 0, DATA / 3, DATA / 3))
-                        .withLimits(NAME, limits -> limits.withAtLeast(2 * limits.totalBytes()))
-                        .restarted(List.of()));
-
-    assertThat(enlarged.breaches()).extracting(Usage::pod).containsExactlyInAnyOrder("a", "b");
-    assertThat(enlarged.advice()).contains("stop-writes-used-pct").doesNotContain("filesize");
+                        NAME, one -> new NodeStorage(one.limits(), 0, DATA / 3, DATA / 3)));
+    return cluster
+        .with(layout)
+        .starting(
+            pods,
+            node ->
+                node.withLimits(NAME, limits -> limits.withAtLeast(2 * limits.totalBytes()))
+                    .restarted(List.of()));
   }
 
   @Test
