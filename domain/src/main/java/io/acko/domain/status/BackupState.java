@@ -11,7 +11,7 @@ public enum BackupState implements ApiEnum {
   LOSS_REPORTED("the cluster may have lost records since the last good backup"),
   RECORDS_DROPPED(
       "a namespace has fewer records than in an earlier backup, by more than the schedule's retention.maxRecordDropPercent"),
-  PREVIOUS_UNREADABLE("the manifest of an earlier backup could not be read for comparison"),
+  PREVIOUS_UNREADABLE("an earlier backup that it must be compared with is unreadable or gone"),
   DIVERGED("it continues an older backup than the one that was confirmed"),
   DAMAGED("its manifest is missing or does not match its own checksum"),
   NEWER_FORMAT("its manifest has a format that only a newer operator can read"),

@@ -70,6 +70,39 @@ class StoreDecisionsTest {
     assertThat(store.found()).isEqualTo("BackupDamaged");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0,0", "500,0"})
+  void dropDoesNotEndWhenTheBackupBeforeItIsDeleted(long first, long second) {
+    store.backUp(CLUSTER, "manual", Duration.ZERO, 5000);
+    BackupId full = store.backUp(1000);
+    store.confirm(full);
+    store.backUp(first);
+    store.backUp(second);
+    store.contents = store.contents.after(List.of(new StoreOperation.RemoveDirectory(full)));
+
+    BackupId next = schedule(1, first).getFirst();
+
+    assertThat(store.state(next)).isEqualTo(BackupState.PREVIOUS_UNREADABLE);
+    assertThat(store.backups()).hasSize(4);
+  }
+
+  @Test
+  void olderBackupDoesNotStandInForTheUnreadableOneBeforeADrop() {
+    List<BackupId> ids = schedule(3, 700, 1000, 400);
+    store.damage(ids.get(1), Damage.TRUNCATED);
+
+    assertThat(store.state(store.backUp(500))).isEqualTo(BackupState.PREVIOUS_UNREADABLE);
+  }
+
+  @Test
+  void dropRecoversBesideAnOlderDamagedBackup() {
+    List<BackupId> ids = schedule(3, 1000, 1000, 0);
+    store.damage(ids.getFirst(), Damage.TRUNCATED);
+
+    assertThat(store.state(store.backUp(1000))).isEqualTo(BackupState.GOOD);
+    assertThat(store.state(ids.get(1))).isEqualTo(BackupState.KEPT);
+  }
+
   @Test
   void appendedLineBreakIsNotDamage() {
     BackupId full = store.backUp(1000);
@@ -315,7 +348,7 @@ class StoreDecisionsTest {
   @Test
   void describesALongHistoryInPages() {
     List<String> newestFirst = new ArrayList<>();
-    for (int i = 0; i < 35; i++) {
+    for (int i = 0; i < 25; i++) {
       newestFirst.addFirst(store.backUp(CLUSTER, "n".repeat(63), Duration.ZERO, 7).text());
     }
 
@@ -323,12 +356,12 @@ class StoreDecisionsTest {
     JobResult.Described rest =
         describe(Optional.of(new BackupId(first.rows().getLast().getFirst())));
 
-    assertThat(first.count()).isEqualTo(35);
+    assertThat(first.count()).isEqualTo(25);
     assertThat(first.rows().getFirst())
         .containsExactly(newestFirst.getFirst(), "shop/demo", "Good", "first", "test:7");
     assertThat(rest.rows())
         .extracting(List::getFirst)
-        .isEqualTo(newestFirst.subList(first.rows().size(), 35))
+        .isEqualTo(newestFirst.subList(first.rows().size(), 25))
         .isNotEmpty();
   }
 

@@ -163,17 +163,18 @@ public final class BackupHistory {
     List<BackupId> kept = new ArrayList<>(inState(BackupState.KEPT));
     List<BackupId> superseded = new ArrayList<>(inState(BackupState.SUPERSEDED));
     superseded.removeIf(this::isSettled);
-    List<BackupId> dip =
-        past.reversed().stream()
-            .takeWhile(one -> one.state() == BackupState.RECORDS_DROPPED)
-            .map(StoredBackup::id)
-            .toList();
+    List<BackupId> dip = dip().map(StoredBackup::id).toList();
     if (state.isGood() && !restored && !dip.isEmpty()) {
       lastGood().map(StoredBackup::id).ifPresent(kept::add);
       superseded.addAll(dip.reversed());
     }
     return new BackupLineage(
         state, line, previous.map(StoredBackup::id), confirmed, kept, superseded);
+  }
+
+  /** Returns the backups of a drop in records that has not ended, newest first. */
+  private Stream<StoredBackup> dip() {
+    return past.reversed().stream().takeWhile(one -> one.state() == BackupState.RECORDS_DROPPED);
   }
 
   /** A wrong clock must not make a backup the first one, which is good without a comparison. */
@@ -202,11 +203,28 @@ public final class BackupHistory {
     if (hasDropped(references(), origin, data)) {
       return BackupState.RECORDS_DROPPED;
     }
-    // The backup that showed the drop may be the one that can no longer be read.
     boolean recoveryUnknown =
-        previous.state() == BackupState.RECORDS_DROPPED
-            && past.stream().anyMatch(one -> one.state().isUnreadable() && !isSettled(one.id()));
+        previous.state() == BackupState.RECORDS_DROPPED && !canJudgeRecovery();
     return recoveryUnknown ? BackupState.PREVIOUS_UNREADABLE : BackupState.GOOD;
+  }
+
+  /** An unreadable backup after the last good one may have had the most records. */
+  private boolean canJudgeRecovery() {
+    return toRestore().equals(lastGood())
+        && dip().flatMap(one -> one.manifest().stream()).allMatch(this::stillShowsDrop);
+  }
+
+  /**
+   * Returns whether a backup that a dropped one fell short of can still be read. Otherwise the drop
+   * would seem to have recovered only because that backup was damaged or deleted.
+   */
+  private boolean stillShowsDrop(BackupManifest dropped) {
+    Optional<BackupId> since = dropped.lineage().confirmed();
+    List<StoredBackup> compared =
+        backups().stream()
+            .filter(one -> since.isEmpty() || one.id().compareTo(since.get()) >= 0)
+            .toList();
+    return hasDropped(compared, dropped.origin(), dropped.data());
   }
 
   private static Optional<BackupState> interruption(BackupOrigin earlier, BackupOrigin later) {
