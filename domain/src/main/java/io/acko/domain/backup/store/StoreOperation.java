@@ -9,7 +9,8 @@ import io.acko.domain.spec.BackupId;
 public sealed interface StoreOperation {
 
   /**
-   * Writes a file as a whole or not at all. The other files of its directory must be durable first.
+   * Writes a file. A manifest is written as a whole or not at all, and only after the other files
+   * of its directory are durable.
    */
   record WriteFile(String path, String text) implements StoreOperation {}
 

@@ -27,7 +27,8 @@ write_manifest() {
 
 while read -r change path; do
   case $change in
-    write) run "write to $URL" rclone copyto --no-check-dest "plan/files/$path" "$STORE/$path" ;;
+    # Only the name of these files counts, so an interruption must not leave a temporary one.
+    write) run "write to $URL" rclone copyto --inplace --no-check-dest "plan/files/$path" "$STORE/$path" ;;
     write-manifest) write_manifest "${path%/*}" ;;
     delete) run "delete $URL/$path" rclone deletefile "$STORE/$path" ;;
     remove) remove "$path" ;;
