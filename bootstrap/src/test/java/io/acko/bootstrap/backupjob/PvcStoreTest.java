@@ -92,7 +92,7 @@ class PvcStoreTest extends StoreContract {
         (JobResult.Listed) run(new JobTask.ListBackups("nightly", Optional.empty()));
 
     assertThat(listed.completeCount()).isEqualTo(100);
-    assertThat(listed.complete()).isEqualTo(complete.subList(0, 30));
+    assertThat(listed.complete()).isEqualTo(complete.subList(0, 18));
     var page =
         (JobResult.Described)
             run(new JobTask.Describe(Optional.of(complete.getLast()), Optional.empty()));

@@ -21,10 +21,16 @@ import java.util.Optional;
 /**
  * A result as the termination message of a container. A success is JSON. A failure is its reason, a
  * space and its message, which a shell script can write too.
+ *
+ * <p>The kubelet divides 12 KiB equally among the containers of a pod, and cuts each message to its
+ * share. The limits here leave room for two injected containers.
  */
 public final class JobReport {
-  /** A termination message has at most 4 KiB, and the counts of a restore need some of that. */
-  private static final int MAX_WARNING_BYTES = 3000;
+  static final int MAX_LISTED = 18;
+  static final int MAX_KEPT_LISTED = 5;
+  static final int MAX_ROWS_LENGTH = 2350;
+
+  private static final int MAX_WARNING_BYTES = 750;
 
   private JobReport() {}
 

@@ -32,7 +32,7 @@ public sealed interface JobResult {
 
   /**
    * The superseded and then the good backups of a schedule, oldest first. A termination message is
-   * limited to 4 KiB, so the list may lack the newer ones.
+   * short, so the list may lack the newer ones.
    *
    * @param completeCount their number, including those that are not listed
    * @param unconfirmed the newest backup of the cluster, unless it is good

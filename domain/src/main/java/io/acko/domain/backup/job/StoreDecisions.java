@@ -32,11 +32,6 @@ import java.util.stream.Stream;
 /** Decides what a Job does to a store, and what it reports. It is a pure function. */
 public final class StoreDecisions {
 
-  /** So many IDs of the greatest length fit into a termination message of 4 KiB. */
-  private static final int MAX_LISTED = 30;
-
-  private static final int MAX_KEPT_LISTED = 5;
-  private static final int MAX_ROWS_LENGTH = 3800;
   private static final int LINE_LENGTH = 8;
 
   /** The result holds only after all operations have succeeded. */
@@ -216,9 +211,9 @@ public final class StoreDecisions {
         confirmation,
         new JobResult.Listed(
             deletable.size(),
-            deletable.stream().limit(MAX_LISTED).toList(),
+            deletable.stream().limit(JobReport.MAX_LISTED).toList(),
             history.unconfirmed(),
-            kept.subList(Math.max(0, kept.size() - MAX_KEPT_LISTED), kept.size())));
+            kept.subList(Math.max(0, kept.size() - JobReport.MAX_KEPT_LISTED), kept.size())));
   }
 
   /** Records the confirmation, and describes as many backups as fit into the result. */
@@ -233,7 +228,7 @@ public final class StoreDecisions {
     for (StoredBackup backup : backups) {
       List<String> row = row(backup);
       length += JsonPrinter.print(JsonArray.ofTexts(row)).length() + 1;
-      if (length > MAX_ROWS_LENGTH) {
+      if (length > JobReport.MAX_ROWS_LENGTH) {
         break;
       }
       rows.add(row);

@@ -12,6 +12,7 @@ import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.RestoreSpec.ExistingRecords;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupState;
+import io.acko.domain.status.BackupSummary;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,19 +115,50 @@ class JobStepTest {
   @Test
   void longestResultsFitIntoATerminationMessage() {
     BackupId id = new BackupId(BackupId.prefix(NOW, "n".repeat(253)) + "-5f0c2a9e");
+    long large = 999_999_999_999L;
+    List<String> names = List.of("a".repeat(31), "b".repeat(31));
+    List<String> warnings = Collections.nCopies(256, "<ü>");
+    BackupSummary summary =
+        new BackupSummary(
+            id,
+            "",
+            "8.1.2.10",
+            large,
+            large,
+            names.stream().map(name -> new BackupSummary.Namespace(name, large, large)).toList(),
+            warnings);
+    JobResult restored =
+        new JobResult.Restored(
+            names.stream()
+                .map(name -> new JobResult.RestoredNamespace(name, large, large, large))
+                .toList(),
+            warnings);
     JobResult listed =
         new JobResult.Listed(
             1000,
-            Collections.nCopies(30, id),
+            Collections.nCopies(JobReport.MAX_LISTED, id),
             Optional.of(new UnconfirmedBackup(id, BackupState.PREVIOUS_UNREADABLE)),
-            Collections.nCopies(5, id));
-    JobResult restored =
-        new JobResult.Restored(List.of(), Collections.nCopies(256, "<ü>".repeat(80)));
+            Collections.nCopies(JobReport.MAX_KEPT_LISTED, id));
+    JobResult described =
+        new JobResult.Described(1000, List.of(List.of("r".repeat(JobReport.MAX_ROWS_LENGTH))));
 
     assertThat(JobReport.parseSuccess(JobReport.text(listed))).contains(listed);
     assertThat(JobReport.text(restored)).contains("more warnings");
-    assertThat(List.of(listed, restored))
-        .allMatch(result -> JobReport.text(result).getBytes(UTF_8).length <= 4096);
+    assertFits(BACKUP, new JobResult.BackedUp(summary));
+    assertFits(backUpAndRestore(ExistingRecords.FAIL), restored);
+    assertFits(new JobTask.ListBackups("nightly", Optional.of(id)), listed);
+    assertFits(new JobTask.Describe(Optional.empty(), Optional.of(id)), described);
+  }
+
+  /** The kubelet divides 12 KiB among the containers, to which a service mesh adds two. */
+  private static void assertFits(JobTask task, JobResult result) {
+    JsonObject job = JobManifest.of(SampleJobs.job(SampleJobs.S3, BackupJobSettings.DEFAULT, task));
+    JsonObject pod = job.map("spec").map("template").map("spec");
+    int containers =
+        pod.list("initContainers").maps().size() + pod.list("containers").maps().size();
+
+    assertThat(JobReport.text(result).getBytes(UTF_8).length)
+        .isLessThanOrEqualTo(Math.min(4096, 12 * 1024 / (containers + 2)));
   }
 
   @Test
