@@ -25,10 +25,7 @@ class CommandReferenceTest {
             Generated from `acko COMMAND --help`. See [Command line](../guide/cli.md) for installation and an introduction.
             """);
     page.append(help(acko));
-    // These are the commands that the help lists, without the hidden ones.
-    for (String name : new TreeSet<>(acko.getHelp().subcommands().keySet())) {
-      page.append("\n## acko " + name + "\n" + help(acko.getSubcommands().get(name)));
-    }
+    appendSubcommands(page, "acko", acko);
 
     if (Boolean.getBoolean("pages.write")) {
       Files.writeString(PAGE, page);
@@ -36,6 +33,15 @@ class CommandReferenceTest {
     assertThat(Files.readString(PAGE))
         .as("%s is out of date; regenerate it with -Dpages.write=true", PAGE)
         .isEqualTo(page.toString());
+  }
+
+  /** Appends the commands that the help lists, without the hidden ones. */
+  private static void appendSubcommands(StringBuilder page, String path, CommandLine parent) {
+    for (String name : new TreeSet<>(parent.getHelp().subcommands().keySet())) {
+      CommandLine command = parent.getSubcommands().get(name);
+      page.append("\n## " + path + " " + name + "\n" + help(command));
+      appendSubcommands(page, path + " " + name, command);
+    }
   }
 
   private static String help(CommandLine command) {

@@ -111,7 +111,8 @@ public final class RemediationHints {
           "Correct the credentials, the bucket's permissions or the ownership of the volume.";
       case BUCKET_NOT_FOUND -> "Create the bucket, or check its name, the region and the endpoint.";
       case BACKUP_NOT_FOUND -> "Check the location of the backup.";
-      case BACKUP_DAMAGED -> "Repair the file from a copy, or restore an older backup.";
+      case BACKUP_DAMAGED ->
+          "Repair the file from a copy, or restore another backup by its ID, which acko backup list shows.";
       case NAMESPACE_NOT_FOUND -> "Add the namespace to the cluster's spec.aerospikeConfig.";
       case NAMESPACE_NOT_EMPTY ->
           "Set spec.existingRecords (--existing-records) to Keep to restore only the missing records, or to Overwrite to replace those in the backup.";

@@ -42,7 +42,7 @@ public final class BackupCommand extends StoreCommand {
   @Option(
       names = "--to",
       paramLabel = "URL",
-      description = {"Store that gets the backup:", "s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX."})
+      description = {"Store that gets the backup:", URL_FORMS + "."})
   private Optional<String> to = Optional.empty();
 
   @Mixin private WaitOptions wait = new WaitOptions();

@@ -39,7 +39,10 @@ import picocli.CommandLine.Parameters;
 /** Lists a store through a Job of its own, so it needs neither the cluster nor the operator. */
 @Command(
     name = "list",
-    description = "List the backups in a store, newest first. It runs a Job in the namespace.")
+    description = {
+      "List the backups in a store, newest first. It runs a Job in the namespace.",
+      "Without --from, it uses the store of the cluster's schedule."
+    })
 final class ListBackupsCommand extends StoreCommand {
   /** Removes the Job of an interrupted command. */
   private static final JsonObject CLEANUP =
@@ -50,13 +53,17 @@ final class ListBackupsCommand extends StoreCommand {
   @Parameters(paramLabel = "NAME", description = "Name of the cluster, which need not exist.")
   private String name = "";
 
-  @Option(names = "--from", paramLabel = "URL", description = "Store, such as s3://BUCKET/PREFIX.")
+  @Option(
+      names = "--from",
+      paramLabel = "URL",
+      description = {"Store to list:", URL_FORMS + "."})
   private Optional<String> from = Optional.empty();
 
   @Option(
       names = "--confirm",
       paramLabel = "ID",
-      description = "First confirm that the data of this backup is right.")
+      description =
+          "First confirm that the data of this backup is right. Retention may then delete the earlier ones.")
   private Optional<String> confirm = Optional.empty();
 
   @Option(
@@ -114,7 +121,7 @@ final class ListBackupsCommand extends StoreCommand {
   }
 
   private int print(List<List<String>> rows, BackupDestination store) {
-    out().println(rows.size() + " complete backups in " + store.url());
+    out().println("Backups in " + store.url() + ": " + rows.size());
     rows.addFirst(COLUMNS);
     // Wrapping would break the IDs, which are there to be copied.
     new TextWriter(out(), Short.MAX_VALUE).table("", rows);

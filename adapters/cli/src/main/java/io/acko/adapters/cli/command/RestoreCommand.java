@@ -52,7 +52,7 @@ public final class RestoreCommand extends StoreCommand {
       paramLabel = "URL",
       description = {
         "A backup, or a store to use the cluster's last good backup:",
-        "s3://BUCKET/PREFIX or pvc://CLAIM/PREFIX."
+        URL_FORMS + "."
       })
   private Optional<String> from = Optional.empty();
 

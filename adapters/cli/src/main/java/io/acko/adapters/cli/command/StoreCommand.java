@@ -27,7 +27,7 @@ abstract class StoreCommand extends CliCommand {
   private static final Pattern URL = Pattern.compile("(s3|azure|pvc)://([^/]+)/*(.*?)/*");
   private static final Map<String, String> ROOT_FIELDS =
       Map.of("s3", "bucket", "azure", "container", "pvc", "claimName");
-  private static final String URL_FORMS =
+  static final String URL_FORMS =
       "s3://BUCKET/PREFIX, azure://CONTAINER/PREFIX or pvc://CLAIM/PREFIX";
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern("-yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
