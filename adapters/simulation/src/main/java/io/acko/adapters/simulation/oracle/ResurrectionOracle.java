@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -37,9 +38,9 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>A server loads deleted records after a crash, an eviction, a hibernation, a restart with
- *       {@code Keep}, or a refill during which another node failed or its Kubernetes node became
- *       unreachable, the operator's clock changed, the operator was unavailable until the pod timed
- *       out, or the user withdrew the request.
+ *       {@code Keep}, or a refill during which another node failed, filled up or its Kubernetes
+ *       node became unreachable, the operator's clock changed, the operator was unavailable until
+ *       the pod timed out, or the user withdrew the request.
  *   <li>During migrations, a delete does not reach a node that is about to drop the partition. That
  *       copy can become a replica again if a node fails, or if partition versions have diverged.
  * </ul>
@@ -204,9 +205,13 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
 
   /** Whether the server lacks the room for its part of the records of one other server. */
   private static boolean wouldFillUp(Server server, int size) {
+    return isFull(server, records -> records * size / (size - 1));
+  }
+
+  private static boolean isFull(Server server, IntUnaryOperator growth) {
     return server
         .nodeNamespace(NAMESPACE)
-        .map(data -> StorageUsage.of(server, data, data.objects().all() * size / (size - 1)))
+        .map(data -> StorageUsage.of(server, data, growth.applyAsInt(data.objects().all())))
         .filter(usage -> usage.stops() || usage.outOfBlocks())
         .isPresent();
   }
@@ -264,7 +269,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       return;
     }
     List<Key> loaded = deleted.stream().filter(key -> has(server, key)).toList();
-    if (since.filter(this::wasRefillPossible).isPresent()) {
+    if (since.filter(this::wasRefillPossible).isPresent() && !hasFullPeer(server)) {
       report("node " + server + " was restarted by the operator and loaded", loaded);
     } else if (removal.isPresent()) {
       startedOnStalePvc(server, removal.get());
@@ -292,6 +297,12 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     } else {
       violations.report(this, "node " + server + " started on the PVC of a removed pod");
     }
+  }
+
+  /** With few partitions, a node can get far more than its mean share and fill up unforeseen. */
+  private boolean hasFullPeer(Server server) {
+    return mesh.running().stream()
+        .anyMatch(peer -> !peer.equals(server) && isFull(peer, IntUnaryOperator.identity()));
   }
 
   private boolean wasRefillPossible(Instant since) {
