@@ -218,8 +218,8 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     type: "array"
                   exporterImage:
-                    description: "Image of the exporter. Set it to a current version:\
-                      \ the default is ACKO's, which predates Aerospike 8 and is kept\
+                    description: "Image of the exporter. Defaults to version 1.34.0\
+                      \ for a new cluster. A cluster that ACKO created keeps 1.16.1,\
                       \ so that no pod restarts."
                     maxLength: 4096
                     type: "string"

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Sets defaults for fields whose value must not change with the operator version, such as the
- * exporter image.
+ * exporter's port. The default exporter image is not among them: it depends on when the cluster was
+ * created, which admission cannot see.
  *
  * <p>Defaults that the server or the renderer applies anyway are not written into the spec, where
  * they would override a template. If ACKO has already written one and an update drops it, it is
@@ -54,8 +55,6 @@ public final class SpecDefaulter {
     Predicate<JsonObject> onHost = object -> isTrue(object, "spec.podSpec.hostNetwork");
     Stream<FieldDefault> own =
         Stream.of(
-            new FieldDefault(
-                "spec.monitoring.exporterImage", exports, JsonValue.of(MonitoringSettings.IMAGE)),
             new FieldDefault(
                 "spec.monitoring.port", exports, JsonValue.of(MonitoringSettings.PORT)),
             new FieldDefault(

@@ -47,10 +47,32 @@ final class ExporterSidecar {
     return ManifestFragments.container(ObjectNames.EXPORTER_CONTAINER, monitoring.image())
         .put("ports", JsonArray.of(ManifestFragments.containerPort("metrics", monitoring.port())))
         .put("env", environment(monitoring, servicePort))
-        .put("livenessProbe", probe)
+        .putUnlessEmpty("livenessProbe", listensOnItsPort(monitoring) ? probe : JsonObject.EMPTY)
         .putUnlessEmpty("resources", resources(spec, security.profile()))
         .putUnlessEmpty("securityContext", security.ofContainer(spec.pod(), JsonObject.EMPTY))
         .build();
+  }
+
+  /**
+   * Returns whether the exporter is known to listen on {@code spec.monitoring.port} of every
+   * address. The user's variables can move the listener or switch it off. A probe would then kill
+   * the exporters of all pods, again and again, and the pods would not be ready.
+   */
+  static boolean listensOnItsPort(MonitoringSettings monitoring) {
+    for (JsonObject variable : monitoring.env().maps()) {
+      List<String> harmless =
+          switch (variable.text("name").orElse("")) {
+            case "AGENT_BIND_PORT" -> List.of(String.valueOf(monitoring.port()));
+            case "AGENT_BIND_HOST" -> List.of("", "0.0.0.0", "[::]");
+            case "AGENT_PROMETHEUS" -> List.of("", "true");
+            default -> List.of();
+          };
+      if (!harmless.isEmpty()
+          && (variable.has("valueFrom") || !harmless.contains(variable.text("value").orElse("")))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

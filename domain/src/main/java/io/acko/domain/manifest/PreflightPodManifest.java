@@ -15,6 +15,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds the preflight pod of a rack from its {@link PodTemplate} (ADR 0063). The pod is Ready when
- * all of its containers run and the server serves as a cluster of one node.
+ * all of its containers run, the server serves as a cluster of one node, and the exporter has
+ * answered a scrape.
  *
  * <p>Its name is a digest of its content without the rack's placement, so racks that would start
  * the same containers share one pod, unless their scheduling constraints change.
@@ -38,6 +40,8 @@ public final class PreflightPodManifest {
   private static final Duration DEADLINE = Duration.ofMinutes(10);
 
   private static final String SCRATCH_VOLUME = "aerospike-preflight";
+  private static final JsonObject SCRATCH_MOUNT =
+      mount(SCRATCH_VOLUME, PreflightConf.SCRATCH_DIRECTORY);
 
   /** With these, the pod could evict a database pod or take its place. */
   private static final List<String> OMITTED_POD_FIELDS =
@@ -133,7 +137,6 @@ public final class PreflightPodManifest {
     for (var file : files.entries().entrySet()) {
       annotations = annotations.with(ObjectNames.PREFLIGHT_FILE + file.getKey(), file.getValue());
     }
-    List<JsonObject> containers = real.objects("containers").map(this::container).toList();
     JsonObject spec =
         without(real, OMITTED_POD_FIELDS)
             .overlaidBy(
@@ -142,7 +145,7 @@ public final class PreflightPodManifest {
                     .put("activeDeadlineSeconds", DEADLINE.toSeconds())
                     .put("terminationGracePeriodSeconds", 1)
                     .build())
-            .with("containers", JsonArray.of(containers))
+            .with("containers", containers(real))
             .with("initContainers", initContainers(real))
             .with("volumes", volumes(real, files));
     SchedulingConstraints constraints = SchedulingConstraints.read(real);
@@ -151,12 +154,26 @@ public final class PreflightPodManifest {
     JsonObject affinity = real.map("affinity").without("podAntiAffinity");
     JsonObject placed = affinity.isEmpty() ? spec : spec.with("affinity", affinity);
     String digest = JsonDigest.of(JsonArray.of(keepsPlacement ? spec : placed, annotations));
+    // With the user's other labels, the user's own Services and PDBs could select the pod.
+    CustomMetadata meshOptOut = owner.spec().pod().metadata().meshOptOut();
     return Manifest.owned(
         owner,
         names.preflightPod(digest),
-        names.preflightLabels(),
+        ManifestFragments.labels(meshOptOut.labels(), names.preflightLabels()),
         annotations,
         JsonObject.of("spec", placed));
+  }
+
+  private JsonArray containers(JsonObject real) {
+    List<JsonObject> containers = new ArrayList<>();
+    for (JsonObject one : real.list("containers").maps()) {
+      containers.add(container(one));
+      if (name(one).equals(ObjectNames.EXPORTER_CONTAINER)
+          && ExporterSidecar.listensOnItsPort(owner.spec().monitoring())) {
+        containers.add(PreflightScrape.of(owner, one, config.servicePort(), SCRATCH_MOUNT));
+      }
+    }
+    return JsonArray.of(containers);
   }
 
   private JsonObject container(JsonObject real) {
@@ -181,10 +198,7 @@ public final class PreflightPodManifest {
                       .toList()));
     }
     return name(real).equals(ObjectNames.SERVER_CONTAINER)
-        ? append(
-                container,
-                "volumeMounts",
-                List.of(mount(SCRATCH_VOLUME, PreflightConf.SCRATCH_DIRECTORY)))
+        ? append(container, "volumeMounts", List.of(SCRATCH_MOUNT))
             .with("readinessProbe", ServerProbes.serving(config.servicePort()))
         : container;
   }

@@ -45,7 +45,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           ObjectNames.DIRECTORIES_CONTAINER,
           ObjectNames.REFILL_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,
-          ObjectNames.WAIT_VOLUMES_CONTAINER);
+          ObjectNames.WAIT_VOLUMES_CONTAINER,
+          ObjectNames.SCRAPE_CONTAINER);
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");
   private static final Pattern LOG_PREFIX =
       Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO|DEBUG|DETAIL) \\([\\w-]+\\): )");

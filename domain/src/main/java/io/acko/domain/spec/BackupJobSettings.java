@@ -73,8 +73,9 @@ public record BackupJobSettings(
   }
 
   /**
-   * Returns these settings with defaults under which a Job runs where the pods of a cluster run. A
-   * quota on limits admits only pods that have them, so the Job has those that the server has.
+   * Returns these settings with defaults under which a Job runs where the pods of a cluster run,
+   * and outside a service mesh if they do. A quota on limits admits only pods that have them, so
+   * the Job has those that the server has.
    */
   public BackupJobSettings beside(ClusterSpec cluster) {
     PodSettings pod = cluster.pod();
@@ -99,6 +100,13 @@ public record BackupJobSettings(
                     .without("podAffinity")
                     .without("podAntiAffinity"));
     document.entries().forEach(job::put);
+    CustomMetadata mesh = pod.metadata().meshOptOut();
+    JsonObject inherited =
+        JsonObject.build()
+            .putUnlessEmpty("labels", JsonObject.ofTexts(mesh.labels()))
+            .putUnlessEmpty("annotations", mesh.annotations())
+            .build();
+    job.putUnlessEmpty("metadata", inherited.overlaidBy(document.map("metadata")));
     Set<JsonValue> secrets = new LinkedHashSet<>(imagePullSecrets.items());
     secrets.addAll(pod.imagePullSecrets().items());
     return read(job.put("imagePullSecrets", JsonArray.of(secrets)).build());

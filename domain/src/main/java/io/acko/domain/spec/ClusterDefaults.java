@@ -11,7 +11,7 @@ public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = "acko.io/defaults-version";
 
-  private static final int LATEST = 4;
+  private static final int LATEST = 5;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -44,5 +44,10 @@ public record ClusterDefaults(String clusterName, int version) {
   /** Returns whether the servers get an admin port if the spec configures none. */
   public boolean opensAdminPort() {
     return version >= 4;
+  }
+
+  /** Returns the exporter image if the spec sets none. */
+  public String exporterImage() {
+    return version >= 5 ? MonitoringSettings.IMAGE : MonitoringSettings.ACKO_IMAGE;
   }
 }

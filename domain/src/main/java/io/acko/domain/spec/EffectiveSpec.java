@@ -33,24 +33,36 @@ public final class EffectiveSpec {
    */
   public static JsonObject of(JsonObject spec, JsonObject template, ObjectNames names) {
     JsonObject base = withOverrides(template, spec.map("overrides"));
-    if (base.isEmpty()) {
+    return withExporterImage(base.isEmpty() ? spec : merge(spec, base, names), names.defaults());
+  }
+
+  /** The pod spec hash sees only the spec, so the spec must name every default but ACKO's. */
+  private static JsonObject withExporterImage(JsonObject spec, ClusterDefaults defaults) {
+    JsonObject monitoring = spec.map("monitoring");
+    String image = defaults.exporterImage();
+    if (!monitoring.isTrue("enabled") || image.equals(MonitoringSettings.ACKO_IMAGE)) {
       return spec;
     }
+    return spec.with("monitoring", withDefault(monitoring, "exporterImage", JsonValue.of(image)));
+  }
+
+  private static JsonObject merge(JsonObject spec, JsonObject base, ObjectNames names) {
     JsonObject effective = spec;
     effective = orElse(effective, "size", base, EffectiveSpec::isUnset);
     effective = orElse(effective, "image", base, EffectiveSpec::isUnset);
     effective = new TemplateConfigMerge(base.map("aerospikeConfig")).mergeInto(effective);
     effective = new TemplatePodMerge(base, names).mergeInto(effective);
     effective = withStorage(effective, base);
-    effective = withMonitoring(effective, base);
+    effective = withMonitoring(effective, base, names.defaults());
     return orElse(effective, "aerospikeNetworkPolicy", base, JsonValue::isEmpty);
   }
 
-  private static JsonObject withMonitoring(JsonObject spec, JsonObject base) {
+  private static JsonObject withMonitoring(
+      JsonObject spec, JsonObject base, ClusterDefaults defaults) {
     return spec.get("monitoring").filter(own -> !own.isEmpty()).isPresent()
             || !(base.get("monitoring").orElse(null) instanceof JsonObject monitoring)
         ? spec
-        : spec.with("monitoring", withMonitoringDefaults(monitoring));
+        : spec.with("monitoring", withMonitoringDefaults(monitoring, defaults));
   }
 
   private static JsonObject withStorage(JsonObject spec, JsonObject base) {
@@ -122,13 +134,14 @@ public final class EffectiveSpec {
     return all;
   }
 
-  /** Applies ACKO's defaults to {@code spec.monitoring}, unless monitoring is disabled. */
-  private static JsonObject withMonitoringDefaults(JsonObject monitoring) {
+  /** Applies the defaults to {@code spec.monitoring}, unless monitoring is disabled. */
+  private static JsonObject withMonitoringDefaults(
+      JsonObject monitoring, ClusterDefaults defaults) {
     if (!monitoring.isTrue("enabled")) {
       return monitoring;
     }
     JsonObject completed =
-        withDefault(monitoring, "exporterImage", JsonValue.of(MonitoringSettings.IMAGE));
+        withDefault(monitoring, "exporterImage", JsonValue.of(defaults.exporterImage()));
     completed = withDefault(completed, "port", JsonValue.of(MonitoringSettings.PORT));
     JsonObject scraping = completed.map("serviceMonitor");
     return scraping.isTrue("enabled")

@@ -24,8 +24,14 @@ public record MonitoringSettings(
     ServiceMonitor serviceMonitor,
     PrometheusRule prometheusRule) {
 
-  /** The default exporter image. Its tag is fixed, because a new default would restart pods. */
-  public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.16.1";
+  /**
+   * The default exporter image of a new cluster. Another tag would restart pods, unless it comes
+   * with a new version of the {@link ClusterDefaults}.
+   */
+  public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.34.0";
+
+  /** The image for an effective spec that names none. The pod spec hash depends on it. */
+  public static final String ACKO_IMAGE = "aerospike/aerospike-prometheus-exporter:1.16.1";
 
   /** The default exporter port. */
   public static final int PORT = 9145;
@@ -64,7 +70,7 @@ public record MonitoringSettings(
     JsonObject rule = monitoring.map("prometheusRule");
     return new MonitoringSettings(
         monitoring.isTrue("enabled"),
-        monitoring.nonEmptyText("exporterImage").orElse(IMAGE),
+        monitoring.nonEmptyText("exporterImage").orElse(ACKO_IMAGE),
         monitoring.integer("port").filter(port -> port > 0).orElse(PORT),
         monitoring.map("resources"),
         monitoring.list("env"),

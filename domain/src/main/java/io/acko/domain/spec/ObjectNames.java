@@ -144,6 +144,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String WRITABLE_VOLUME = "aerospike-writable";
 
   public static final String EXPORTER_CONTAINER = "aerospike-prometheus-exporter";
+
+  /** The container of a preflight pod that scrapes the exporter. */
+  public static final String SCRAPE_CONTAINER = "preflight-scrape";
+
   public static final String NAME_LABEL = "app.kubernetes.io/name";
   public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
   public static final String APPLICATION = "aerospike-cluster";

@@ -54,7 +54,7 @@ class SpecDefaulterTest {
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        "CLUSTER | {monitoring: {enabled: true}} | {monitoring: {enabled: true, port: 9145, exporterImage: \"aerospike/aerospike-prometheus-exporter:1.16.1\"}}",
+        "CLUSTER | {monitoring: {enabled: true}} | {monitoring: {enabled: true, port: 9145}}",
         "CLUSTER | {monitoring: {enabled: true, port: 0, exporterImage: x}} | {monitoring: {enabled: true, port: 9145, exporterImage: x}}",
         "CLUSTER | {monitoring: {enabled: true, port: 1, exporterImage: x, serviceMonitor: {enabled: true}}} | {monitoring: {enabled: true, port: 1, exporterImage: x, serviceMonitor: {enabled: true, interval: 30s}}}",
         "CLUSTER | {monitoring: {enabled: false, serviceMonitor: {enabled: true}}} | {monitoring: {enabled: false, serviceMonitor: {enabled: true}}}",

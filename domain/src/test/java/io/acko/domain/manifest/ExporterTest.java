@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExporterTest {
 
@@ -51,6 +53,22 @@ class ExporterTest {
   @Test
   void hasNoReadinessProbe() {
     assertThat(container("{enabled: true}").get("readinessProbe")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{name: BASIC_AUTH_USERNAME, value: a} | true",
+        "{name: AGENT_BIND_PORT, value: 9145} | true",
+        "{name: AGENT_BIND_PORT, value: 9200} | false",
+        "{name: AGENT_BIND_HOST, value: localhost} | false",
+        "{name: AGENT_BIND_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}} | false",
+        "{name: AGENT_PROMETHEUS, value: false} | false"
+      })
+  void isProbedOnlyWhereItListens(String variable, boolean isProbed) {
+    assertThat(container("{enabled: true, env: [" + variable + "]}").has("livenessProbe"))
+        .isEqualTo(isProbed);
   }
 
   /** Unquoted values crash the exporter. */

@@ -8,6 +8,7 @@ import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.RandomDocuments;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,22 @@ class EffectiveSpecTest {
 
   private static JsonObject effective(String spec, String template) {
     return EffectiveSpec.of(Doc.of(spec), Doc.of(template), NAMES);
+  }
+
+  /** Another image for any of these versions would restart pods when the operator is upgraded. */
+  @ParameterizedTest
+  @CsvSource({"0, 1.16.1", "4, 1.16.1", "5, 1.34.0"})
+  void defaultExporterDependsOnTheRecordedDefaults(int version, String tag) {
+    ObjectNames names =
+        new ObjectNames(new ClusterKey("data", "demo"), new ClusterDefaults("demo", version));
+    JsonObject monitored = Doc.of("{monitoring: {enabled: true}}");
+
+    assertThat(
+            List.of(
+                EffectiveSpec.of(monitored, JsonObject.EMPTY, names),
+                EffectiveSpec.of(JsonObject.EMPTY, monitored, names)))
+        .extracting(spec -> ClusterSpec.read(spec).monitoring().image())
+        .containsOnly("aerospike/aerospike-prometheus-exporter:" + tag);
   }
 
   @ParameterizedTest
@@ -81,7 +98,7 @@ class EffectiveSpecTest {
             + " podSpec.aerospikeContainer.resources.limits.cpu | 1",
         "{} | {monitoring: {enabled: true}} | monitoring.port | 9145",
         "{} | {monitoring: {enabled: true}} | monitoring.exporterImage |"
-            + " aerospike/aerospike-prometheus-exporter:1.16.1",
+            + " aerospike/aerospike-prometheus-exporter:1.34.0",
         "{} | {monitoring: {enabled: true, serviceMonitor: {enabled: true}}} |"
             + " monitoring.serviceMonitor.interval | 30s",
         "{monitoring: {port: 1}} | {monitoring: {enabled: true, port: 2}} | monitoring.port | 1",

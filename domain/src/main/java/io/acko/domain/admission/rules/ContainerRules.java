@@ -20,7 +20,8 @@ final class ContainerRules {
           ObjectNames.VOLUMES_CONTAINER,
           ObjectNames.REFILL_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER,
-          ObjectNames.EXPORTER_CONTAINER);
+          ObjectNames.EXPORTER_CONTAINER,
+          ObjectNames.SCRAPE_CONTAINER);
 
   static final List<ValidationRule> ALL =
       List.of(

@@ -11,6 +11,7 @@ import io.acko.domain.spec.MonitoringSettings;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,33 @@ import java.util.stream.Stream;
 final class MonitoringRules {
   private static final String MONITORING = "spec.monitoring.";
   private static final List<String> LISTENERS = List.of("service", "fabric", "heartbeat", "admin");
+
+  /**
+   * The labels that the exporter sets (1.16.1 to 1.34.0). With one of the first four, every scrape
+   * fails or crashes the exporter. With another, it drops the metrics that have that label.
+   */
+  private static final Set<String> EXPORTER_LABELS =
+      Set.of(
+          "cluster_name",
+          "service",
+          "build",
+          "node_id",
+          "ns",
+          "set",
+          "le",
+          "dc",
+          "index",
+          "sindex",
+          "storage_engine",
+          "user",
+          "device",
+          "device_index",
+          "file",
+          "file_index",
+          "stripe",
+          "stripe_index",
+          "client_library_version",
+          "client_app_id");
 
   static final List<ValidationRule> ALL =
       List.of(
@@ -35,6 +63,12 @@ final class MonitoringRules {
                   "use a version tag, such as " + MonitoringSettings.IMAGE,
                   ifText(MonitoringRules::isUnpinned).in(MonitoringRules::enabled, "exporterImage"))
               .forClustersAndTemplates(),
+          ValidationRule.warning(
+              "exporter-image-old",
+              MONITORING + "exporterImage",
+              "'{}', the default of ACKO, predates Aerospike 8",
+              "set it to " + MonitoringSettings.IMAGE + ", which restarts the pods",
+              MonitoringRules::oldImage),
           ValidationRule.error(
                   "metric-label-reserved",
                   MONITORING + "metricLabels.*",
@@ -43,7 +77,15 @@ final class MonitoringRules {
                   "remove these characters",
                   ifEntry(MonitoringRules::isReserved).in(MonitoringRules::enabled, "metricLabels"))
               .forClustersAndTemplates(),
-          ValidationRule.error(
+          ValidationRule.errorUnlessRunning(
+                  "metric-label-taken",
+                  MONITORING + "metricLabels.*",
+                  "cannot be set to '{}', because the exporter or Prometheus reserves the label '{}'",
+                  "use another name, such as app or team, that does not start with '__'",
+                  ifEntry((name, _) -> EXPORTER_LABELS.contains(name) || name.startsWith("__"))
+                      .in(MonitoringRules::enabled, "metricLabels"))
+              .forClustersAndTemplates(),
+          ValidationRule.errorUnlessRunning(
                   "metric-label-malformed",
                   MONITORING + "metricLabels.*",
                   "value '{}' or name '{}' is not valid for a metric label",
@@ -116,6 +158,13 @@ final class MonitoringRules {
                     .flatMap(one -> one.number("port").stream())
                     .anyMatch(number -> number.equals(BigInteger.valueOf(port))))
         .findFirst();
+  }
+
+  private static Stream<RuleMatch> oldImage(ValidationInput input) {
+    MonitoringSettings monitoring = input.cluster().monitoring();
+    return monitoring.isEnabled() && monitoring.image().equals(MonitoringSettings.ACKO_IMAGE)
+        ? Stream.of(RuleMatch.of(MONITORING + "exporterImage", JsonValue.of(monitoring.image())))
+        : Stream.empty();
   }
 
   private static boolean isUnpinned(String image) {

@@ -83,6 +83,27 @@ class JobManifestTest {
   }
 
   @Test
+  void inheritsOnlyTheMeshOptOutOfTheDatabasePods() {
+    ClusterSpec cluster =
+        ClusterSpec.read(
+            Doc.of(
+                """
+                {podSpec: {metadata: {
+                  labels: {team: a, sidecar.istio.io/inject: "false", kuma.io/sidecar-injection: enabled},
+                  annotations: {note: b, linkerd.io/inject: disabled}}}}
+                """));
+    BackupJobSettings own = BackupJobSettings.read(Doc.of("{metadata: {labels: {own: c}}}"));
+
+    JsonObject pod =
+        template(SampleJobs.S3, own.beside(cluster).document(), BACKUP).map("metadata");
+
+    assertThat(pod.map("labels").texts())
+        .containsKeys("sidecar.istio.io/inject", "own")
+        .doesNotContainKeys("team", "kuma.io/sidecar-injection");
+    assertThat(pod.map("annotations").texts()).containsOnlyKeys("linkerd.io/inject");
+  }
+
+  @Test
   void storedSpecHasNoValueOfAVariable() {
     JsonObject spec = Doc.of("{podSpec: {sidecars: [{env: [{name: PASSWORD, value: hunter2}]}]}}");
     JobTask backup = SampleJobs.backup("nightly", 1, List.of(), "A1", spec);

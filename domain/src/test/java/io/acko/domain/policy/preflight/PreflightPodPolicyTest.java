@@ -7,6 +7,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.ObjectNames;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +82,7 @@ class PreflightPodPolicyTest {
         pod(
             """
             {podSpec: {hostNetwork: true, priorityClassName: high, readinessGateEnabled: true,
-               metadata: {labels: {team: a}}},
+               metadata: {labels: {team: a, sidecar.istio.io/inject: "false"}}},
              aerospikeNetworkPolicy: {alternateAccessType: hostExternal},
              aerospikeConfig: {service: {min-cluster-size: 2, node-id-interface: eth7},
                network: {fabric: {address: eth7},
@@ -90,6 +91,7 @@ class PreflightPodPolicyTest {
 
     assertThat(pod.map("metadata").map("labels").texts())
         .contains(Map.entry(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION))
+        .containsEntry("sidecar.istio.io/inject", "false")
         .doesNotContainKeys(ObjectNames.INSTANCE_LABEL, "team");
     assertThat(conf(pod))
         .contains("cluster-name acko-preflight", "node-id AC")
@@ -133,6 +135,31 @@ class PreflightPodPolicyTest {
             """);
 
     assertThat(JsonPrinter.print(pod.map("spec"))).doesNotContain("RestartContainer");
+  }
+
+  @Test
+  void scrapeErrorBlocksOnlyAChangeOfTheExporter() {
+    PreflightFixture test = new PreflightFixture("{monitoring: {enabled: true}}");
+
+    assertThat(scrapeCommand(test.change("{monitoring: {metricLabels: {a: b}}}")))
+        .endsWith("3000", "9145", "fail");
+    assertThat(scrapeCommand(test.change(NEW_IMAGE))).endsWith("pass");
+    assertThat(
+            scrapeCommand(
+                test.change("{monitoring: {env: [{name: AGENT_PROMETHEUS, value: false}]}}")))
+        .isEmpty();
+  }
+
+  private static List<String> scrapeCommand(PreflightFixture test) {
+    return test.preflights()
+        .getFirst()
+        .manifest()
+        .body()
+        .map("spec")
+        .objects("containers")
+        .filter(container -> container.has("name", ObjectNames.SCRAPE_CONTAINER))
+        .flatMap(container -> container.list("command").texts().stream())
+        .toList();
   }
 
   private static JsonObject pod(String change) {

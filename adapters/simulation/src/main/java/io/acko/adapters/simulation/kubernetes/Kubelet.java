@@ -109,7 +109,7 @@ final class Kubelet implements StoreChange.Listener {
   /** Updates pod readiness after a readiness gate change. */
   private void updateReadiness(StoredObject pod) {
     PodState updated = pod.pod().probed(pod.pod().containersReady(), true, engine.now());
-    if (updated.ready() != pod.pod().ready() && pod.unpullableContainer().isEmpty()) {
+    if (updated.ready() != pod.pod().ready() && !hasFailingContainer(pod)) {
       update(pod, _ -> updated);
     }
   }
@@ -369,9 +369,13 @@ final class Kubelet implements StoreChange.Listener {
         StoreWriter.KUBELET,
         pod.key(),
         same,
-        next.ready() && pod.unpullableContainer().isPresent()
+        next.ready() && hasFailingContainer(pod)
             ? next.unreadySince(pod.pod().notReadySince())
             : next);
+  }
+
+  private static boolean hasFailingContainer(StoredObject pod) {
+    return pod.unpullableContainer().isPresent() || pod.hasCrashingExporter();
   }
 
   private static boolean isGateClosed(StoredObject pod) {

@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoredObject {
   /** The image prefix of a registry from which nothing can be pulled. */
   public static final String EMPTY_REGISTRY = "absent.example/";
+
+  private static final Pattern EXPORTER_LABEL =
+      Pattern.compile("(^|,)(cluster_name|service|build)=");
 
   /** The name of a Secret, ConfigMap, service account or priority class that does not exist. */
   public static final String ABSENT = "absent";
@@ -254,6 +258,23 @@ public final class StoredObject {
     return Stream.concat(spec().objects("containers"), spec().objects("initContainers"))
         .filter(one -> MutatingAdmission.requestedImage(one).startsWith(EMPTY_REGISTRY))
         .findFirst();
+  }
+
+  /**
+   * Returns whether the exporter crashes, as version 1.16.1 does at a scrape if it is given a label
+   * that it sets itself. Prometheus scrapes every pod but a preflight pod.
+   */
+  public boolean hasCrashingExporter() {
+    List<JsonObject> containers = spec().list("containers").maps();
+    boolean clashes =
+        containers.stream()
+            .filter(one -> one.has("name", ObjectNames.EXPORTER_CONTAINER))
+            .flatMap(one -> one.objects("env"))
+            .filter(one -> one.has("name", "METRIC_LABELS"))
+            .anyMatch(one -> EXPORTER_LABEL.matcher(one.text("value").orElse("")).find());
+    return clashes
+        && (!isPreflightPod()
+            || containers.stream().anyMatch(one -> one.has("name", ObjectNames.SCRAPE_CONTAINER)));
   }
 
   /** Returns whether this pod has a volume from an {@link #ABSENT} Secret or ConfigMap. */

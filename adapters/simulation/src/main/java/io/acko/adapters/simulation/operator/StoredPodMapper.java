@@ -92,6 +92,9 @@ final class StoredPodMapper {
 
   private static Optional<PodProblem> problem(StoredObject pod) {
     PodState state = pod.pod();
+    if (state.containersReady() && pod.hasCrashingExporter()) {
+      return Optional.of(PodProblem.terminated(ObjectNames.EXPORTER_CONTAINER, "Error", 2, ""));
+    }
     boolean pullFailed = state.waitingReason().equals(PodState.PULL_FAILED);
     if (state.waitingReason().isEmpty() || pullFailed) {
       return pod.unpullableContainer()

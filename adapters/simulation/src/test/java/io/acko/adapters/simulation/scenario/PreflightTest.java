@@ -11,12 +11,15 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +138,21 @@ class PreflightTest {
     assertRolledOut();
     assertThat(preflights).isEqualTo(1);
     assertThat(cluster.events("PreflightSkipped")).hasSize(1);
+  }
+
+  @Test
+  @Tag("full")
+  void anExporterThatCrashesAtAScrapeReachesNoPod() {
+    JsonObject labels =
+        JsonObject.ofTexts(Map.of("name", "METRIC_LABELS", "value", "service='checkout'"));
+    JsonObject monitoring =
+        JsonObject.build().put("enabled", true).put("env", JsonArray.of(labels)).build();
+    cluster.edit(spec -> spec.override(spec.build().with("monitoring", monitoring)));
+    cluster.advance(Duration.ofMinutes(3));
+
+    assertThat(readyPods()).isEqualTo(original);
+    assertThat(cluster.status().lastReconcileError())
+        .contains("Preflight failed", ObjectNames.EXPORTER_CONTAINER);
   }
 
   private void assertRolledOut() {

@@ -168,7 +168,7 @@ class ReviewRequestTest {
             StandardCharsets.UTF_8);
     assertThat(patch)
         .startsWith("[{")
-        .contains("/spec/monitoring/exporterImage")
+        .contains("/spec/monitoring/port")
         .doesNotContain("fromTheFuture", "\"path\":\"/spec\"");
   }
 

@@ -19,7 +19,7 @@ record MonitoringSpec(
                 + "to false.")
         @Nullable Boolean enabled,
     @JsonPropertyDescription(
-            "Image of the exporter. Set it to a current version: the default is ACKO's, which predates Aerospike 8 and is kept so that no pod restarts.")
+            "Image of the exporter. Defaults to version 1.34.0 for a new cluster. A cluster that ACKO created keeps 1.16.1, so that no pod restarts.")
         @Nullable String exporterImage,
     @JsonPropertyDescription("Port of the exporter. Defaults to 9145.") @Min(1) @Max(65535)
         @Nullable Integer port,
