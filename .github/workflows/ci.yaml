@@ -71,6 +71,7 @@ jobs:
         run: |
           base=$(sed -n 's|.*<image.base>\(.*\)</image.base>|\1|p' bootstrap/pom.xml)
           base=$base@$(docker buildx imagetools inspect "$base" --format '{{json .Manifest}}' | jq -er .digest)
+          sed -i "s|/OWNER/REPO/|/$GITHUB_REPOSITORY/|" domain/src/main/java/io/acko/domain/status/AlertRunbooks.java
           mvn -pl bootstrap -am -Prelease,libraries -DskipTests package -Dimage.base="$base" \
             -Drepository.url="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           echo "$base" >bootstrap/target/release/base-image

@@ -274,6 +274,9 @@ class ChartTest {
     assertThat(RenderedChart.run("helm", "show", "all", chart))
         .contains("home: https://github.com/Me/db", "image: " + image + DIGEST, "/me/charts/acko")
         .doesNotContain("OWNER");
+    assertThat(RenderedChart.run("helm", "template", chart, "--set", "prometheusRule.enabled=true"))
+        .contains("runbook_url: 'https://github.com/Me/db/")
+        .doesNotContain("OWNER/REPO");
     List<HasMetadata> install = parsed(Files.readString(out.resolve("install.yaml")));
     assertThat(DeployedSettings.container(install).getImage()).isEqualTo(image + DIGEST);
     assertThat(DeployedSettings.environment(install))

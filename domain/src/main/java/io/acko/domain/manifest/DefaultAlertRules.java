@@ -3,11 +3,15 @@ package io.acko.domain.manifest;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.AlertRunbooks;
 import io.acko.domain.status.Reason;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The default Prometheus alerts of a cluster. They have ACKO's seven names.
+ * The default Prometheus alerts of a cluster, under ACKO's names. Those on the exporter's metrics
+ * also fire while the operator is stopped.
  *
  * <p>The exporter (1.x) names its metrics {@code aerospike_<context>_<statistic>}, and each
  * statistic used here exists in server 8.1. ACKO's usage alerts rely on statistics that {@code
@@ -15,8 +19,8 @@ import java.util.Map;
  */
 final class DefaultAlertRules {
 
-  /** Below the server's default stop-writes limit of 70 %. */
-  private static final int USED_PERCENT = 60;
+  /** The percentage of {@code stop-writes-used-pct} above which a usage alert fires. */
+  private static final int PERCENT_OF_LIMIT = 85;
 
   private DefaultAlertRules() {}
 
@@ -33,8 +37,10 @@ final class DefaultAlertRules {
                 cluster,
                 "AerospikeNodeDown",
                 unlessPlanned(
-                    names, "up{%1$s} == 0 or aerospike_node_up{%1$s} == 0".formatted(job)),
-                "1m",
+                    names,
+                    "up{%1$s} unless on (instance) aerospike_node_up{%1$s} == 1".formatted(job)),
+                // Longer than an operator failover, during which no change is known as planned.
+                "2m",
                 "critical",
                 "Aerospike node {{ $labels.instance }} of cluster "
                     + cluster
@@ -49,31 +55,19 @@ final class DefaultAlertRules {
                     + "rejects writes."),
             usageAlert(names, "AerospikeHighDiskUsage", job, "device"),
             usageAlert(names, "AerospikeHighMemoryUsage", job, "memory"),
-            // Compares with the due time, so it stays silent for a paused or idle cluster.
-            alert(
-                cluster,
-                "AerospikeReconcileStale",
-                "time() - "
-                    + operatorMetric(names, "acko_next_reconcile_timestamp_seconds")
-                    + " > 300",
-                "5m",
-                "warning",
-                "The reconcile of cluster "
-                    + cluster
-                    + " is overdue. Check that the operator is running."),
             // A range, because the node of an exporter that is down may still be a member.
             alert(
                 cluster,
                 "AerospikeClusterSizeMismatch",
                 "%1$s < scalar(count(%1$s)) or %1$s > scalar(count(up{%2$s}))".formatted(size, job),
                 "5m",
-                "warning",
+                "critical",
                 "Aerospike node {{ $labels.instance }} reports cluster size {{ $value }}, "
-                    + "which differs from the number of pods."),
+                    + "so the cluster is split or has a foreign node."),
             alert(
                 cluster,
                 "AerospikeOperatorCircuitBreakerActive",
-                operatorMetric(names, "acko_circuit_breaker_active") + " == 1",
+                breakerIsOpen(names),
                 "5m",
                 "critical",
                 "The circuit breaker is open and reconciles are suspended. For the cause, "
@@ -82,36 +76,53 @@ final class DefaultAlertRules {
     return JsonObject.of("name", cluster + ".rules").with("rules", rules);
   }
 
+  /** A limit of 0 is disabled. */
   private static JsonObject usageAlert(ObjectNames names, String name, String job, String engine) {
+    String expression =
+        """
+        aerospike_namespace_data_used_pct{%1$s,storage_engine="%2$s"} > \
+        (aerospike_namespace_storage_engine_stop_writes_used_pct{%1$s} > 0) * %3$s / 100\
+        """
+            .formatted(job, engine, PERCENT_OF_LIMIT);
     return alert(
         names.cluster().name(),
         name,
-        unlessPlanned(
-            names,
-            "aerospike_namespace_data_used_pct{%s,storage_engine=\"%s\"} > %s"
-                .formatted(job, engine, USED_PERCENT)),
+        unlessPlanned(names, expression),
         "5m",
         "warning",
-        "Namespace {{ $labels.ns }} on {{ $labels.instance }} is {{ $value }}% full. "
-            + "By default, writes stop at 70%.");
+        "Namespace {{ $labels.ns }} on {{ $labels.instance }} is {{ $value }}% full, "
+            + "which is close to stop-writes-used-pct.");
   }
 
-  /** A pod is down, and the others hold its share, in every planned restart. */
+  /** Pods are down in every planned restart, and the others hold their share. */
   private static String unlessPlanned(ObjectNames names, String expression) {
-    return "(%s) unless on () (%s and acko_cluster_problem{reason=\"%s\"})"
+    String reasons =
+        Stream.of(Reason.PLANNED_CHANGE, Reason.HIBERNATING, Reason.RESUMING)
+            .map(Reason::text)
+            .collect(Collectors.joining("|"));
+    return "(%s) unless on () %s"
         .formatted(
-            expression,
-            operatorMetric(names, "acko_cluster_problem"),
-            Reason.PLANNED_CHANGE.text());
+            expression, ofCluster(names, "acko_cluster_problem", "reason=~\"" + reasons + "\""));
+  }
+
+  /** Leaves the report to the operator's own rules, if Prometheus has them. */
+  private static String breakerIsOpen(ObjectNames names) {
+    return "%s == 1 unless on () %s"
+        .formatted(
+            ofCluster(names, "acko_circuit_breaker_active"),
+            ofCluster(names, "ALERTS", "alertname=\"AerospikeCircuitBreakerOpen\""));
   }
 
   /** Matches both label names: Prometheus renames {@code namespace} unless it honors labels. */
-  private static String operatorMetric(ObjectNames names, String metric) {
+  private static String ofCluster(ObjectNames names, String metric, String... matchers) {
+    String common =
+        Stream.concat(Stream.of(matchers), Stream.of("name=\"" + names.cluster().name() + "\""))
+            .collect(Collectors.joining(","));
     return """
-    (%1$s{name="%2$s",exported_namespace="%3$s"} or \
-    %1$s{name="%2$s",namespace="%3$s",exported_namespace=""})\
+    (%1$s{%2$s,exported_namespace="%3$s"} or \
+    %1$s{%2$s,namespace="%3$s",exported_namespace=""})\
     """
-        .formatted(metric, names.cluster().name(), names.cluster().namespace());
+        .formatted(metric, common, names.cluster().namespace());
   }
 
   private static JsonObject alert(
@@ -126,7 +137,10 @@ final class DefaultAlertRules {
         .put("expr", expression)
         .put("for", pendingFor)
         .put("labels", JsonObject.ofTexts(Map.of("severity", severity, "cluster", cluster)))
-        .put("annotations", JsonObject.of("description", description))
+        .put(
+            "annotations",
+            JsonObject.ofTexts(
+                Map.of("description", description, "runbook_url", AlertRunbooks.url(name))))
         .build();
   }
 }

@@ -50,7 +50,7 @@ class MonitoringPolicyTest {
           "aerospike_namespace_stop_writes",
           "aerospike_namespace_data_used_pct",
           "aerospike_node_stats_cluster_size",
-          "acko_next_reconcile_timestamp_seconds",
+          "aerospike_namespace_storage_engine_stop_writes_used_pct",
           "acko_cluster_problem",
           "acko_circuit_breaker_active");
 
@@ -233,7 +233,6 @@ class MonitoringPolicyTest {
             "AerospikeNamespaceStopWrites",
             "AerospikeHighDiskUsage",
             "AerospikeHighMemoryUsage",
-            "AerospikeReconcileStale",
             "AerospikeClusterSizeMismatch",
             "AerospikeOperatorCircuitBreakerActive");
     Pattern metric = Pattern.compile("([a-z_]+)\\{");

@@ -1,5 +1,6 @@
 package io.acko.adapters.observability.metrics;
 
+import io.acko.adapters.observability.summary.ReconcileOutcome;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.plan.ReconcileDecision;
@@ -10,7 +11,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 
-/** ACKO's counters of restarts, configuration updates, deferrals and errors. */
+/** A cluster's counters of reconciles, restarts, configuration updates, deferrals and errors. */
 record ActionCounters(ClusterSeries series) {
 
   /** Initializes the counters to 0, so that {@code increase()} sees the first increment. */
@@ -19,6 +20,9 @@ record ActionCounters(ClusterSeries series) {
     series.count(Metric.COLD_RESTARTS, key, 0);
     series.count(Metric.DYNAMIC_CONFIG_UPDATES, key, 0);
     series.count(Metric.DEFERRALS, key, 0);
+    for (ReconcileOutcome outcome : ReconcileOutcome.values()) {
+      series.count(Metric.RECONCILES, key, 0, outcome.text());
+    }
     for (ErrorReasonLabel reason : ErrorReasonLabel.values()) {
       series.count(Metric.STEP_ERRORS, key, 0, reason.text());
     }
@@ -26,6 +30,7 @@ record ActionCounters(ClusterSeries series) {
 
   void count(ReconcileReport report, ReconcileSummary summary) {
     ClusterKey key = report.key();
+    series.count(Metric.RECONCILES, key, 1, summary.outcome().text());
     series.count(Metric.COLD_RESTARTS, key, done(report, WriteStep.RestartPod.class));
     series.count(
         Metric.DYNAMIC_CONFIG_UPDATES, key, done(report, WriteStep.RecordConfigHash.class));

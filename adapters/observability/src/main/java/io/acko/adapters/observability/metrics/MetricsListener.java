@@ -1,10 +1,12 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.adapters.observability.summary.BreakerTransitions;
+import io.acko.adapters.observability.summary.BreakerTransitions.Transition;
 import io.acko.adapters.observability.summary.ReconcileSummary;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
@@ -12,6 +14,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Updates the Prometheus metrics after each reconcile. */
 public final class MetricsListener implements ReconcileListener {
   private static final double NANOS_PER_SECOND = 1e9;
+  private static final String ERROR = "error";
+  private static final String REQUEUED = "requeue_after";
+  private static final String SUCCESS = "success";
 
   private final Counter failures;
   private final Counter transitions;
@@ -35,22 +41,37 @@ public final class MetricsListener implements ReconcileListener {
     series = new ClusterSeries(meters);
     actions = new ActionCounters(series);
     statusGauges = new StatusGauges(series);
+    initializeCounters();
+  }
+
+  /** Prometheus sees no increase in a series that first appears with the value 1. */
+  private void initializeCounters() {
+    for (FailureReason reason : FailureReason.values()) {
+      failures.initLabelValues(labels(reason));
+    }
+    for (Transition transition : BreakerTransitions.possible()) {
+      transitions.initLabelValues(labels(transition));
+    }
+    for (String result : List.of(ERROR, REQUEUED, SUCCESS)) {
+      meters.counter(Metric.RUNTIME_RECONCILES).initLabelValues(Metric.CONTROLLER, result);
+    }
     meters.counter(Metric.RUNTIME_ERRORS).initLabelValues(Metric.CONTROLLER);
+  }
+
+  private static String[] labels(FailureReason reason) {
+    return new String[] {reason.kind().name().toLowerCase(Locale.ROOT), reason.text()};
+  }
+
+  private static String[] labels(Transition transition) {
+    return new String[] {transition.from(), transition.to(), transition.cause()};
   }
 
   @Override
   public void onReconciled(ReconcileReport report) {
     ReconcileSummary summary = ReconcileSummary.of(report);
-    summary
-        .failure()
-        .ifPresent(
-            failure ->
-                failures
-                    .labelValues(
-                        failure.kind().name().toLowerCase(Locale.ROOT), failure.reason().text())
-                    .inc());
-    for (var transition : BreakerTransitions.transitions(report)) {
-      transitions.labelValues(transition.from(), transition.to(), transition.cause()).inc();
+    summary.failure().ifPresent(failure -> failures.labelValues(labels(failure.reason())).inc());
+    for (Transition transition : BreakerTransitions.transitions(report)) {
+      transitions.labelValues(labels(transition)).inc();
     }
     double took = report.took().toNanos() / NANOS_PER_SECOND;
     recordRuntime(summary, report, took);
@@ -64,7 +85,6 @@ public final class MetricsListener implements ReconcileListener {
     if (known.add(key)) {
       actions.initialize(key);
     }
-    series.count(Metric.RECONCILES, key, 1, summary.outcome().text());
     series.observe(Metric.DURATION, key, took);
     actions.count(report, summary);
     report.decision().ifPresent(decision -> show(report, decision));
@@ -110,7 +130,7 @@ public final class MetricsListener implements ReconcileListener {
     boolean failed = summary.failure().isPresent();
     boolean requeued =
         report.result().map(ReconcileResult::requeue).flatMap(r -> r.at()).isPresent();
-    String result = failed ? "error" : requeued ? "requeue_after" : "success";
+    String result = failed ? ERROR : requeued ? REQUEUED : SUCCESS;
     meters.counter(Metric.RUNTIME_RECONCILES).labelValues(Metric.CONTROLLER, result).inc();
     meters.histogram(Metric.RUNTIME_DURATION).labelValues(Metric.CONTROLLER).observe(took);
     if (failed) {

@@ -1,5 +1,6 @@
 package io.acko.adapters.observability.metrics;
 
+import io.acko.domain.status.AlertRunbooks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +12,10 @@ public final class MonitoringAssets {
 
   /** Returns the alerts as a PrometheusRule in YAML, with the given name and namespace. */
   public static String alerts(String name, String namespace) {
-    return text("alerts.yaml").replace("{{name}}", name).replace("{{namespace}}", namespace);
+    return text("alerts.yaml")
+        .replace("{{name}}", name)
+        .replace("{{namespace}}", namespace)
+        .replace("{{runbooks}}", AlertRunbooks.PAGE);
   }
 
   /** Returns the Grafana dashboard as JSON. */

@@ -4,6 +4,7 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
+import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
@@ -17,10 +18,30 @@ import java.util.List;
 
 /** The circuit breaker's state transitions during one reconcile. */
 public final class BreakerTransitions {
+  private static final String CLOSED = "closed";
+  private static final String HALF_OPEN = "half-open";
+  private static final String OPEN = "open";
+  private static final String TRIAL_DUE = "TrialDue";
+
   private BreakerTransitions() {}
 
   /** One transition, as metric label values. */
   public record Transition(String from, String to, String cause) {}
+
+  /** Returns every transition that a circuit breaker can make. */
+  public static List<Transition> possible() {
+    List<Transition> all = new ArrayList<>();
+    all.add(new Transition(OPEN, HALF_OPEN, TRIAL_DUE));
+    for (BreakerOpenCause cause : BreakerOpenCause.values()) {
+      all.add(new Transition(CLOSED, OPEN, cause.text()));
+      all.add(new Transition(HALF_OPEN, OPEN, cause.text()));
+    }
+    for (BreakerCloseCause cause : BreakerCloseCause.values()) {
+      all.add(new Transition(OPEN, CLOSED, cause.text()));
+      all.add(new Transition(HALF_OPEN, CLOSED, cause.text()));
+    }
+    return all;
+  }
 
   /** Returns the circuit breaker after the reconcile. */
   public static CircuitBreaker breakerAfter(ReconcileReport report) {
@@ -63,22 +84,22 @@ public final class BreakerTransitions {
         .filter(CircuitBreakerEvent.Reset.class::isInstance)
         .map(event -> ((CircuitBreakerEvent.Reset) event).cause().text())
         .findFirst()
-        .orElse("TrialDue");
+        .orElse(TRIAL_DUE);
   }
 
   private static String endCause(CircuitBreakerState end) {
     return switch (end) {
       case BreakerClosedState _ -> BreakerCloseCause.TRIAL_SUCCEEDED.text();
       case BreakerOpenState open -> open.cause().text();
-      case BreakerHalfOpenState _ -> "TrialDue";
+      case BreakerHalfOpenState _ -> TRIAL_DUE;
     };
   }
 
   public static String name(CircuitBreakerState state) {
     return switch (state) {
-      case BreakerClosedState _ -> "closed";
-      case BreakerHalfOpenState _ -> "half-open";
-      case BreakerOpenState _ -> "open";
+      case BreakerClosedState _ -> CLOSED;
+      case BreakerHalfOpenState _ -> HALF_OPEN;
+      case BreakerOpenState _ -> OPEN;
     };
   }
 

@@ -21,6 +21,7 @@ spec:
           annotations:
             summary: The operator is down
             description: 'Prometheus cannot scrape any operator replica. Check that the operator is running and reachable.'
+            runbook_url: '{{runbooks}}#aerospikeoperatordown'
         - alert: AerospikeOperatorNoLeader
           expr: max by (namespace, job) (acko_leader) == 0
           for: 2m
@@ -28,6 +29,7 @@ spec:
           annotations:
             summary: The operator has no leader
             description: 'No replica of {{ $labels.job }} holds the Lease, so no cluster is being reconciled.'
+            runbook_url: '{{runbooks}}#aerospikeoperatornoleader'
         - alert: AerospikeOperatorPodRestarts
           expr: changes(process_start_time_seconds[1h]) > 3 and on (job, instance) acko_build_info
           for: 5m
@@ -35,6 +37,7 @@ spec:
           annotations:
             summary: The operator restarts repeatedly
             description: '{{ $labels.instance }} has restarted {{ $value }} times in the last hour.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorpodrestarts'
         - alert: AerospikeOperatorHighMemory
           expr: |-
             sum by (job, instance) (jvm_memory_pool_collection_used_bytes{pool=~".*(Tenured|Old).*"})
@@ -45,6 +48,7 @@ spec:
           annotations:
             summary: The operator is low on memory
             description: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its old-generation heap after garbage collection. Raise its memory limit.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorhighmemory'
         - alert: AerospikeOperatorQueueStalled
           expr: acko_queue_overdue_seconds > 60
           for: 2m
@@ -52,6 +56,7 @@ spec:
           annotations:
             summary: The reconcile queue is stalled
             description: 'A due reconcile has been waiting to start for {{ $value | humanizeDuration }}.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorqueuestalled'
         - alert: AerospikeOperatorSlowReconcile
           expr: |-
             histogram_quantile(0.99, sum by (job, instance, le) (
@@ -62,13 +67,7 @@ spec:
           annotations:
             summary: Reconciles are slow
             description: 'The 99th percentile of the reconcile duration is {{ $value | humanizeDuration }}.'
-        - alert: AerospikeOperatorReconcileErrors
-          expr: sum by (kind, reason) (rate(acko_reconcile_failures_total[10m])) > 0
-          for: 15m
-          labels: {severity: warning}
-          annotations:
-            summary: Reconciles fail repeatedly
-            description: 'Reconciles fail with reason {{ $labels.reason }} ({{ $labels.kind }}). See acko_reconcile_errors_total for the affected clusters.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorslowreconcile'
         - alert: AerospikeOperatorWatchStale
           expr: max by (job, instance, kind) (acko_watch_age_seconds) > 900
           for: 5m
@@ -76,13 +75,15 @@ spec:
           annotations:
             summary: An informer cache is stale
             description: 'The {{ $labels.kind }} cache has not been confirmed current for {{ $value | humanizeDuration }}. The API server is unreachable or the watch has stalled.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorwatchstale'
         - alert: AerospikeOperatorForbidden
           expr: 'sum by (verb, resource) (rate(acko_api_requests_total{code="403"}[10m])) > 0'
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: The operator lacks RBAC permissions
-            description: 'The API server denies {{ $labels.verb }} on {{ $labels.resource }}. Run acko rbac to print the required permissions.'
+            summary: The API server denies requests of the operator
+            description: 'The API server denies {{ $labels.verb }} on {{ $labels.resource }}. A permission is missing, or a quota or an admission policy forbids the request.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorforbidden'
         - alert: AerospikeOperatorApiErrors
           expr: |-
             sum by (job) (rate(acko_api_requests_total{code=~"429|5..|none"}[10m]))
@@ -92,6 +93,7 @@ spec:
           annotations:
             summary: API server requests are failing
             description: '{{ $value | humanizePercentage }} of the requests of the operator failed, were throttled or got no response.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorapierrors'
         - alert: AerospikeOperatorWebhookCertificateExpiring
           expr: |-
             min by (certificate) (
@@ -102,6 +104,7 @@ spec:
           annotations:
             summary: A webhook certificate expires soon
             description: 'The {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }} and has not been renewed.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorwebhookcertificateexpiring'
     - name: acko.clusters
       rules:
         - alert: AerospikeCircuitBreakerOpen
@@ -112,14 +115,30 @@ spec:
           annotations:
             summary: The circuit breaker is open
             description: 'The operator cannot apply the spec of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }}. See the CircuitBreakerOpen condition for the cause and the fix.'
+            runbook_url: '{{runbooks}}#aerospikecircuitbreakeropen'
+        - alert: AerospikeOperatorReconcileErrors
+          # Only failures that no other alert reports, such as those of the status write.
+          expr: |-
+            sum by (namespace, exported_namespace, name) (increase(acko_reconcile_errors_total[10m])) > 0
+            unless max by (namespace, exported_namespace, name) (
+              acko_circuit_breaker_state > 0
+              or acko_cluster_problem{severity!="info",reason=~"ReconcileError|MonitoringFailed|ProtectionDegraded"})
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: Reconciles fail repeatedly
+            description: 'Reconciles of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} keep failing. The log of the operator has the error.'
+            runbook_url: '{{runbooks}}#aerospikeoperatorreconcileerrors'
         - alert: AerospikeReconcileOverdue
           expr: |-
-            time() - max by (namespace, exported_namespace, name) (acko_next_reconcile_timestamp_seconds) > 300
+            time() - max by (namespace, exported_namespace, name) (
+              acko_next_reconcile_timestamp_seconds unless on (job, instance) acko_queue_overdue_seconds > 60) > 300
           for: 5m
           labels: {severity: warning}
           annotations:
             summary: A reconcile is overdue
             description: 'The reconcile of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} was due {{ $value | humanizeDuration }} ago.'
+            runbook_url: '{{runbooks}}#aerospikereconcileoverdue'
         - alert: AerospikeClusterPodsMissing
           expr: |-
             max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
@@ -131,18 +150,16 @@ spec:
           annotations:
             summary: Fewer pods are ready than desired
             description: 'Only {{ $value }} pods of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} are ready.'
+            runbook_url: '{{runbooks}}#aerospikeclusterpodsmissing'
         - alert: AerospikeClusterSplit
-          # The cluster size may be unknown while the circuit breaker is open.
-          expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_as_size) == 0 and max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) > 0
-            unless max by (namespace, exported_namespace, name) (acko_circuit_breaker_state) > 0
-            unless max by (namespace, exported_namespace, name) (
-              acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13)
-          for: 10m
+          # The cluster size would miss equal halves, because they report the same one.
+          expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="MemberSplit"}) == 1
+          for: 2m
           labels: {severity: critical}
           annotations:
             summary: The Aerospike nodes do not form one cluster
-            description: 'The Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} report different cluster sizes or do not respond.'
+            description: 'The Aerospike nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} have split, and each part accepts writes. Repair the network, and delete no pod.'
+            runbook_url: '{{runbooks}}#aerospikeclustersplit'
         - alert: AerospikeMigrationsStuck
           expr: |-
             min_over_time(acko_cluster_migrating_partitions[30m]) > 0
@@ -154,31 +171,33 @@ spec:
           annotations:
             summary: Migrations are stuck
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has {{ $value }} partitions left to migrate and has made no progress for 30 minutes.'
+            runbook_url: '{{runbooks}}#aerospikemigrationsstuck'
         - alert: AerospikeClusterFailed
           expr: |-
-            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="critical",reason!~"PermanentError|ConsecutiveFailures"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="critical",reason!~"PermanentError|ConsecutiveFailures|MemberSplit"}) == 1
           for: 1m
           labels: {severity: critical}
           annotations:
             summary: Records are lost or unavailable, or writes are rejected
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has the problem {{ $labels.reason }}. Run acko status for the cause and the action.'
+            runbook_url: '{{runbooks}}#aerospikeclusterfailed'
         - alert: AerospikeClusterDegraded
           expr: |-
-            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: A cluster has a problem that needs a person
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has the problem {{ $labels.reason }}. Run acko status for the cause and the action.'
+            runbook_url: '{{runbooks}}#aerospikeclusterdegraded'
         - alert: AerospikeDataAtRisk
-          expr: |-
-            max by (namespace, exported_namespace, name) (acko_cluster_problem{reason=~"NodesLost|RecordsUnavailable|RecordsMayBeLost"}) == 1
-            unless max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="PlannedChange"})
+          expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="NodesLost"}) == 1
           for: 30m
           labels: {severity: critical}
           annotations:
             summary: Another node failure could lose data
-            description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left, and the cluster is not stable again or may have lost records. See the DataAtRisk condition.'
+            description: 'An Aerospike node of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has left, and the cluster is not stable again. See the DataAtRisk condition.'
+            runbook_url: '{{runbooks}}#aerospikedataatrisk'
         - alert: AerospikeBackupTooOld
           # The deadline follows from the schedule, so the rule fits hourly and weekly backups.
           expr: |-
@@ -188,6 +207,7 @@ spec:
           annotations:
             summary: The last backup is too old
             description: 'Schedule {{ $labels.schedule }} should have completed a backup of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago. Run kubectl describe aerospikebackupschedule for the cause.'
+            runbook_url: '{{runbooks}}#aerospikebackuptooold'
         - alert: AerospikeBackupScheduleFailing
           expr: |-
             max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_ready) == 0
@@ -196,6 +216,7 @@ spec:
           annotations:
             summary: A backup schedule is failing
             description: 'Schedule {{ $labels.schedule }} of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} is not ready. Run kubectl describe aerospikebackupschedule for the cause.'
+            runbook_url: '{{runbooks}}#aerospikebackupschedulefailing'
         - alert: AerospikeClusterPausedLong
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400
@@ -204,10 +225,14 @@ spec:
           annotations:
             summary: Reconciliation has been paused for over a day
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has been paused for {{ $value | humanizeDuration }}.'
+            runbook_url: '{{runbooks}}#aerospikeclusterpausedlong'
         - alert: AerospikeClusterDeletionStuck
-          expr: max by (namespace, exported_namespace, name) (acko_cluster_phase) == 10
+          expr: |-
+            max by (namespace, exported_namespace, name) (acko_cluster_phase) == 10
+            unless max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="DeletionProtected"})
           for: 30m
           labels: {severity: warning}
           annotations:
             summary: A cluster deletion is stuck
             description: 'The deletion of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has not finished after 30 minutes. See status.phaseReason.'
+            runbook_url: '{{runbooks}}#aerospikeclusterdeletionstuck'

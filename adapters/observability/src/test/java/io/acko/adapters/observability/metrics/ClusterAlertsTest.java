@@ -8,16 +8,20 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.AlertRunbooks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -45,27 +49,13 @@ class ClusterAlertsTest {
   /** When the problem in a scenario starts. */
   private static final Duration BEGIN = Duration.ofMinutes(20);
 
-  /**
-   * Exporter output of one node of a stable three-node cluster, with one namespace in memory and
-   * one on disk.
-   */
-  private static final String SCRAPE =
-      """
-      aerospike_node_up{build="8.1.0.0",cluster_name="demo",service="10.0.0.1:3000"} 1
-      aerospike_node_stats_cluster_size{cluster_name="demo",service="10.0.0.1:3000"} 3
-      aerospike_namespace_stop_writes{cluster_name="demo",ns="hot",service="10.0.0.1:3000",storage_engine="memory"} 0
-      aerospike_namespace_stop_writes{cluster_name="demo",ns="cold",service="10.0.0.1:3000",storage_engine="device"} 0
-      aerospike_namespace_data_used_pct{cluster_name="demo",ns="hot",service="10.0.0.1:3000",storage_engine="memory"} 0
-      aerospike_namespace_data_used_pct{cluster_name="demo",ns="cold",service="10.0.0.1:3000",storage_engine="device"} 41
-      """;
-
   /** The scrape targets: the operator and each pod's exporter. */
   private record Targets(ScrapeRecording operator, List<ScrapeRecording> servers) {
 
     static Targets stable() {
       return new Targets(
           new ScrapeRecording(),
-          IntStream.range(0, 3).mapToObj(ClusterAlertsTest::exporter).toList());
+          IntStream.range(0, 3).mapToObj(pod -> ScrapeRecording.ofExporter(pod, 3)).toList());
     }
 
     ScrapeRecording first() {
@@ -95,11 +85,9 @@ class ClusterAlertsTest {
               "AerospikeNamespaceStopWrites",
               all -> all.first().with("aerospike_namespace_stop_writes.*\"hot\"", since(1, 0)),
               "AerospikeHighDiskUsage",
-              all -> all.first().with("aerospike_namespace_data_used_pct.*\"cold\"", since(61, 60)),
+              all -> all.first().with("aerospike_namespace_data_used_pct.*\"cold\"", since(60, 59)),
               "AerospikeHighMemoryUsage",
-              all -> all.first().with("aerospike_namespace_data_used_pct.*\"hot\"", since(61, 60)),
-              "AerospikeReconcileStale",
-              all -> all.operator().with("acko_next_reconcile_timestamp_seconds" + DEMO, soon()),
+              all -> all.first().with("aerospike_namespace_data_used_pct.*\"hot\"", since(60, 59)),
               "AerospikeClusterSizeMismatch",
               all -> {
                 all.first().with("aerospike_node_stats_cluster_size", since(1, 3));
@@ -153,9 +141,90 @@ class ClusterAlertsTest {
   }
 
   @Test
+  void usageAlertsFollowTheLimitOfTheNamespace() throws IOException, InterruptedException {
+    Targets targets = Targets.stable();
+    String limit = "aerospike_namespace_storage_engine_stop_writes_used_pct.*";
+    targets.first().with(limit + "\"cold\"", 55).with(limit + "\"hot\"", 0);
+    targets.others(one -> one.with(limit, 90).with("aerospike_namespace_data_used_pct", 70));
+    promtool().expectOnly("AerospikeHighDiskUsage", 1).verify(targets.all());
+  }
+
+  /** A hung server makes some scrapes time out, and others report that it is down. */
+  @Test
+  void hungServerFiresNodeDown() throws IOException, InterruptedException {
+    Targets targets = Targets.stable();
+    targets.first().with("aerospike_node_up", 0).up(at -> (double) (at.toMinutes() % 2));
+    promtool().expectOnly("AerospikeNodeDown", 1).verify(targets.all());
+  }
+
+  @Test
+  void equalHalvesFireACriticalAlertWithoutTheOperator() throws IOException, InterruptedException {
+    promtool()
+        .expectOnly("AerospikeClusterSizeMismatch", 2)
+        .expectData("ALERTS{alertstate='firing', severity='critical'}")
+        .verify(ScrapeRecording.ofExporter(0, 1), ScrapeRecording.ofExporter(1, 1));
+  }
+
+  @Test
+  void openBreakerIsReportedOnceWithBothRuleSets() throws IOException, InterruptedException {
+    Targets targets = Targets.stable();
+    targets
+        .operator()
+        .with("acko_circuit_breaker_active" + DEMO, since(1, 0))
+        .with("acko_circuit_breaker_state" + DEMO, since(2, 0));
+    verify(targets, withOperatorRules(LONG).expectOnly("AerospikeCircuitBreakerOpen", 1));
+  }
+
+  @Test
+  void routineUpgradeFiresNoAlertOfEitherRuleSet() throws IOException, InterruptedException {
+    RoutineUpgrade upgrade = new RoutineUpgrade();
+    Targets targets = new Targets(upgrade.operator(), upgrade.exporters());
+
+    verify(
+        targets,
+        withOperatorRules(Duration.ofMinutes(150))
+            .expectNoAlert()
+            .expectData("count(" + ever("aerospike_node_up == 0") + ") == " + RoutineUpgrade.SIZE)
+            .expectData(ever("aerospike_namespace_data_used_pct > 60"))
+            .expectData("acko_cluster_condition{type='Ready'} == 1"));
+  }
+
+  @Test
   void stableClusterFiresNoAlert() throws IOException, InterruptedException {
-    assertThat(alerts()).hasSize(7);
+    assertThat(alerts()).hasSameElementsAs(SCENARIOS.keySet());
     verify(Targets.stable(), promtool().expectNoAlert());
+  }
+
+  @Test
+  void alertsOfBothRuleSetsLinkToTheirRunbooks() throws IOException {
+    String file = AlertRunbooks.PAGE.substring(AlertRunbooks.PAGE.indexOf("bootstrap/"));
+    List<String> headings =
+        Files.readAllLines(Path.of("../..", file)).stream()
+            .filter(line -> line.startsWith("### "))
+            .map(line -> line.substring("### ".length()))
+            .toList();
+    List<JsonObject> rules = Promtool.rulesIn(bothRuleSets()).toList();
+
+    assertThat(rules)
+        .extracting(rule -> rule.text("alert").orElseThrow())
+        .containsExactlyInAnyOrderElementsOf(headings);
+    for (JsonObject rule : rules) {
+      String anchor = rule.text("alert").orElseThrow().toLowerCase(Locale.ROOT);
+      assertThat(rule.text("annotations", "runbook_url"))
+          .contains(AlertRunbooks.PAGE + "#" + anchor);
+    }
+  }
+
+  private Promtool withOperatorRules(Duration duration) {
+    return new Promtool(directory, bothRuleSets(), duration);
+  }
+
+  private static JsonObject bothRuleSets() {
+    List<JsonObject> groups =
+        Stream.of(OperatorAlertsTest.RULES, RULES)
+            .flatMap(spec -> spec.list("groups").maps().stream())
+            .toList();
+    return JsonObject.of("groups", JsonArray.of(groups));
   }
 
   private Promtool promtool() {
@@ -172,22 +241,8 @@ class ClusterAlertsTest {
     test.verify(targets.all());
   }
 
-  /** A target as a ServiceMonitor defines it, with the Service as the job. */
-  private static ScrapeRecording exporter(int number) {
-    String service = NAMES.metricsService().name();
-    return ScrapeRecording.of(
-        "job=%s service=%s namespace=data pod=demo-0-%d instance=10.0.0.%d:9145"
-            .formatted(service, service, number, number + 1),
-        SCRAPE.replace("10.0.0.1:", "10.0.0." + (number + 1) + ':'));
-  }
-
   private static ToDoubleFunction<Duration> since(double then, double before) {
     return at -> at.compareTo(BEGIN) < 0 ? before : then;
-  }
-
-  /** A reconcile time that passes without a reconcile. */
-  private static double soon() {
-    return (double) ScrapeRecording.BEGIN.plus(BEGIN).getEpochSecond();
   }
 
   /** The PrometheusRule that a reconcile creates. */

@@ -2,8 +2,10 @@ package io.acko.adapters.observability.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.status.Reason;
+import io.acko.domain.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +22,9 @@ class DashboardTest {
   private static final String DASHBOARD = MonitoringAssets.dashboard();
   private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
-  /** The panel with this metric shows only problems, so it is empty for a healthy cluster. */
-  private static final String PROBLEM_METRIC = "acko_cluster_problem";
+  /** The panels with these metrics are empty for a healthy cluster. */
+  private static final Pattern FAULT_METRIC =
+      Pattern.compile("acko_cluster_problem|failures_total|transitions_total");
 
   @TempDir private Path directory;
 
@@ -37,33 +40,34 @@ class DashboardTest {
   @Test
   @Tag("F150")
   @Tag("full")
-  void everyPanelHasDataForAHealthyCluster() throws IOException, InterruptedException {
-    List<String> queries = expressions();
-    assertThat(queries)
-        .hasSizeGreaterThan(20)
-        .anySatisfy(one -> assertThat(one).contains(PROBLEM_METRIC));
-    Promtool test = new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(20));
-    for (String query : queries) {
-      if (query.startsWith(PROBLEM_METRIC)) {
-        test.expectEmpty(query);
+  void everyPanelHasDataAndShowsTheFirstPermanentFailure()
+      throws IOException, InterruptedException {
+    assertThat(expressions()).hasSizeGreaterThan(20);
+    assertThat(expressions()).filteredOn(FAULT_METRIC.asPredicate()).hasSize(3);
+    TestCluster cluster = TestCluster.stable(3);
+    JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
+    ClusterSpec invalid = ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr));
+    Duration edit = Duration.ofMinutes(20);
+    ScrapeRecording recording =
+        ScrapeRecording.ofOperator(
+            cluster,
+            at -> {
+              if (at.equals(edit)) {
+                cluster.withUnappliedSpec(invalid);
+              }
+            });
+    Promtool healthy = new Promtool(directory, JsonObject.EMPTY, edit.minusMinutes(1));
+    Promtool failed = new Promtool(directory, JsonObject.EMPTY, edit.plusMinutes(1));
+    for (String query : expressions()) {
+      if (FAULT_METRIC.matcher(query).find()) {
+        healthy.expectEmpty(query);
+        failed.expectData("count((" + query + ") >= 1) == 1");
       } else {
-        test.expectData(query);
+        healthy.expectData(query);
       }
     }
-    test.verify(new ScrapeRecording());
-  }
-
-  @Test
-  @Tag("full")
-  void problemTableShowsADegradedCluster() throws IOException, InterruptedException {
-    String expression =
-        expressions().stream()
-            .filter(one -> one.startsWith(PROBLEM_METRIC))
-            .findFirst()
-            .orElseThrow();
-    new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(5))
-        .expectData("count(" + expression + ") == 1")
-        .verify(new ScrapeRecording().withProblem(Reason.MEMBER_LEFT, _ -> 1));
+    healthy.verify(recording);
+    failed.verify(recording);
   }
 
   @Test

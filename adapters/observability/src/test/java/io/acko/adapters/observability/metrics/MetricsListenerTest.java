@@ -40,11 +40,14 @@ class MetricsListenerTest {
   void permanentFailureIsCountedOnceAndOpensTheBreaker() throws Exception {
     JsonObject config = Clusters.config().with("xdr", JsonObject.EMPTY);
     JsonObject spec = Clusters.specDocument(3).with("aerospikeConfig", config);
+    String failures = "acko_reconcile_failures_total{kind=\"permanent\",reason=\"InvalidSpec\"} ";
+    assertThat(metrics())
+        .contains(failures + "0.0", "cause=\"InputChanged\",from=\"open\",to=\"closed\"} 0.0");
     ClusterStatus open = reconcile(spec, 1, ClusterStatus.NONE, Clusters.NOON);
     reconcile(spec, 1, open, Clusters.NOON.plusSeconds(60));
 
     assertThat(metrics())
-        .contains("acko_reconcile_failures_total{kind=\"permanent\"")
+        .contains(failures + "1.0")
         .contains("acko_circuit_breaker_state" + CLUSTER + " 2.0")
         .contains("acko_circuit_breaker_active" + CLUSTER + " 1.0")
         .contains(

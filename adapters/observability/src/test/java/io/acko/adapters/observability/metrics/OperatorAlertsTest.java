@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.Clusters;
+import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.Problem.Severity;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Evaluates the operator's alerts with promtool. */
 @Tag("full")
 class OperatorAlertsTest {
-  private static final JsonObject RULES = rules();
+  static final JsonObject RULES = rules();
   private static final String DEMO = "\\{name=\"demo\",namespace=\"data\"";
   private static final Duration LONG = Duration.ofMinutes(150);
 
@@ -70,7 +72,7 @@ class OperatorAlertsTest {
                               0)),
               Map.entry(
                   "AerospikeOperatorReconcileErrors",
-                  r -> r.with("acko_reconcile_failures_total", OperatorAlertsTest::growing)),
+                  r -> r.with("acko_reconcile_errors_total", OperatorAlertsTest::growing)),
               Map.entry(
                   "AerospikeOperatorWatchStale",
                   r -> r.with("acko_watch_age_seconds\\{kind=\"Pod\"}", during(1000, 360))),
@@ -109,7 +111,7 @@ class OperatorAlertsTest {
                           .with("acko_cluster_phase" + DEMO, during(11, 2))),
               Map.entry(
                   "AerospikeClusterSplit",
-                  r -> r.with("acko_cluster_as_size" + DEMO, during(0, 3))),
+                  r -> r.withProblem(Reason.MEMBER_SPLIT, during(1, Double.NaN))),
               Map.entry(
                   "AerospikeMigrationsStuck",
                   r -> r.with("acko_cluster_migrating_partitions" + DEMO, during(7, 0))),
@@ -141,6 +143,26 @@ class OperatorAlertsTest {
                   "AerospikeClusterDeletionStuck",
                   r -> r.with("acko_cluster_phase" + DEMO, during(10, 2)))));
 
+  /** Faults that also meet the condition of a second alert, by the one alert that must fire. */
+  private static final Map<String, UnaryOperator<ScrapeRecording>> OVERLAPPING =
+      new TreeMap<>(
+          Map.of(
+              "AerospikeCircuitBreakerOpen",
+              r ->
+                  r.with("acko_circuit_breaker_state" + DEMO, 2)
+                      .with("acko_reconcile_errors_total", OperatorAlertsTest::growing)
+                      .withProblem(Reason.CONSECUTIVE_FAILURES, _ -> 1),
+              "AerospikeOperatorQueueStalled",
+              r ->
+                  r.with("acko_queue_overdue_seconds", Duration::toSeconds)
+                      .with("acko_next_reconcile_timestamp_seconds", in(Duration.ZERO)),
+              "AerospikeClusterFailed",
+              r -> r.withProblem(Reason.RECORDS_UNAVAILABLE, _ -> 1),
+              "AerospikeClusterDegraded",
+              r ->
+                  r.with("acko_cluster_phase" + DEMO, 10)
+                      .withProblem(Reason.DELETION_PROTECTED, _ -> 1)));
+
   /** Normal situations that must not fire any alert. */
   private static final Map<String, UnaryOperator<ScrapeRecording>> HARMLESS =
       new TreeMap<>(
@@ -168,10 +190,8 @@ class OperatorAlertsTest {
                           .with("acko_cluster_phase" + DEMO, 9)
                           .with("acko_cluster_ready_pods" + DEMO, 2)),
               Map.entry(
-                  "a pause with an unknown cluster size",
-                  r ->
-                      r.with("acko_cluster_phase" + DEMO, 9)
-                          .with("acko_cluster_as_size" + DEMO, 0)),
+                  "records that are unavailable with the user's consent",
+                  r -> r.withProblem(Reason.RECORDS_UNAVAILABLE, Severity.INFO, _ -> 1)),
               Map.entry(
                   "migrations that stall for the first twenty minutes of a new leader",
                   r ->
@@ -179,10 +199,11 @@ class OperatorAlertsTest {
                           "acko_cluster_migrating_partitions" + DEMO,
                           at -> at.compareTo(BEGIN) < 0 ? 7 : 0)),
               Map.entry(
-                  "one failed reconcile",
+                  "two failed reconciles, eight minutes apart",
                   r ->
                       r.with(
-                          "acko_reconcile_failures_total", at -> at.compareTo(BEGIN) < 0 ? 1 : 2)),
+                          "acko_reconcile_errors_total",
+                          at -> (double) Math.min(at.toMinutes() / 8, 2))),
               Map.entry(
                   "a watch without events",
                   r -> r.with("acko_watch_age_seconds", at -> at.toSeconds() % 390)),
@@ -194,6 +215,10 @@ class OperatorAlertsTest {
 
   static Stream<String> alerts() {
     return Promtool.rulesIn(RULES).map(rule -> rule.text("alert").orElseThrow());
+  }
+
+  static Stream<String> overlapping() {
+    return OVERLAPPING.keySet().stream();
   }
 
   static Stream<String> harmless() {
@@ -239,22 +264,26 @@ class OperatorAlertsTest {
   }
 
   @Test
-  void longPlannedRestartFiresNoAlert() throws IOException, InterruptedException {
-    ScrapeRecording restart =
-        new ScrapeRecording()
-            .with("acko_cluster_ready_pods" + DEMO, during(2, 3))
-            .withProblem(Reason.PLANNED_CHANGE, during(1, Double.NaN));
-    after(LONG).expectNoAlert().verify(restart);
+  void splitIntoEqualHalvesFiresOnlyTheSplitAlert() throws IOException, InterruptedException {
+    TestCluster cluster = TestCluster.stable(4);
+    ScrapeRecording split =
+        ScrapeRecording.ofOperator(
+            cluster,
+            at -> {
+              if (at.equals(BEGIN)) {
+                cluster.reporting("statistics/cluster_size", "2");
+                cluster.pod("demo-0-0").responses().set("statistics/cluster_key", "B0");
+                cluster.pod("demo-0-1").responses().set("statistics/cluster_key", "B0");
+              }
+            });
+
+    after(BEGIN.plusMinutes(25)).expectOnly("AerospikeClusterSplit", 1).verify(split);
   }
 
-  @Test
-  void openBreakerSuppressesTheSplitAlert() throws IOException, InterruptedException {
-    ScrapeRecording open =
-        new ScrapeRecording()
-            .with("acko_circuit_breaker_state" + DEMO, 2)
-            .with("acko_cluster_as_size" + DEMO, 0);
-
-    after(BEGIN).expectOnly("AerospikeCircuitBreakerOpen", 1).expectData(FIRING).verify(open);
+  @ParameterizedTest
+  @MethodSource("overlapping")
+  void oneFaultFiresOneAlert(String alert) throws IOException, InterruptedException {
+    after(END).expectOnly(alert, 1).verify(OVERLAPPING.get(alert).apply(new ScrapeRecording()));
   }
 
   @Test

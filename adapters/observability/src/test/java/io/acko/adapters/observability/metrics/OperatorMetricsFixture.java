@@ -6,9 +6,7 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ReconcileDecision;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.LastBackup;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -22,13 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reconciles a stable three-node cluster and scrapes the metrics once per simulated minute. */
+/** Reconciles a cluster and scrapes the metrics once per simulated minute. */
 final class OperatorMetricsFixture {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final MetricsListener listener = new MetricsListener(registry);
-  private final TestCluster cluster = TestCluster.stable(3);
+  private final TestCluster cluster;
 
-  OperatorMetricsFixture() {
+  OperatorMetricsFixture(TestCluster cluster) {
+    this.cluster = cluster;
     ProcessGauges.register(
         registry,
         () -> new WorkQueueState(1, 0, 0, Duration.ZERO, Duration.ZERO),
@@ -58,20 +57,6 @@ final class OperatorMetricsFixture {
         BackupScheduleGaugesTest.DAILY);
     LastBackup backup = new LastBackup("nightly-1", Clusters.NOON, Clusters.NOON, "s3://backups");
     cluster.status(cluster.status().toBuilder().lastBackup(Optional.of(backup)).build());
-    initializeCounters();
-  }
-
-  /** Fails and recovers once, so that every counter exists. */
-  private void initializeCounters() {
-    ClusterSpec good = cluster.spec();
-    JsonObject xdr = Clusters.config().with("xdr", JsonObject.EMPTY);
-    cluster.withSpec(ClusterSpec.read(Clusters.specDocument(3).with("aerospikeConfig", xdr)));
-    reconcileRun();
-    cluster.withSpec(good);
-    for (int i = 0; i < 5; i++) {
-      cluster.later(Duration.ofSeconds(60));
-      reconcileRun();
-    }
   }
 
   /** Reconciles, returns the scrape and advances the clock by one minute. */
