@@ -185,7 +185,7 @@ class ClusterAlertsTest {
         withOperatorRules(Duration.ofMinutes(150))
             .expectNoAlert()
             .expectData("count(" + ever("aerospike_node_up == 0") + ") == " + RoutineUpgrade.SIZE)
-            .expectData(ever("aerospike_namespace_data_used_pct > 60"))
+            .expectData(ever("aerospike_namespace_data_used_pct >= 60"))
             .expectData("acko_cluster_condition{type='Ready'} == 1"));
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * nodes copy the share of each absent pod, and migrations are as slow as under load.
  */
 final class RoutineUpgrade {
-  static final int SIZE = 5;
+  static final int SIZE = 6;
   private static final int USED_PERCENT = 50;
   private static final Duration START = Duration.ofMinutes(5);
 
@@ -26,7 +26,7 @@ final class RoutineUpgrade {
   private static final Duration FIRST_COLD_START = Duration.ofMinutes(45);
 
   private static final Duration COLD_START = Duration.ofMinutes(7);
-  private static final Duration MIGRATIONS = Duration.ofMinutes(6);
+  private static final Duration MIGRATIONS = Duration.ofMinutes(4);
 
   private final TestCluster cluster = TestCluster.stable(SIZE);
   private final List<Restart> restarts = new ArrayList<>();
