@@ -4,7 +4,6 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.Disruption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +72,6 @@ final class RoutineUpgrade {
 
   private Optional<String> deletedPod() {
     return cluster.operatorState().journal().current().stream()
-        .filter(entry -> entry.stage() == Disruption.Stage.STARTED)
         .flatMap(entry -> entry.pods().keySet().stream())
         .filter(pod -> restarts.stream().noneMatch(restart -> restart.pod().equals(pod)))
         .findFirst();
@@ -81,7 +79,8 @@ final class RoutineUpgrade {
 
   private void recreate(String pod, Duration at) {
     restarts.add(new Restart(pod, at, at.plus(restarts.isEmpty() ? FIRST_COLD_START : COLD_START)));
-    cluster.addPod(pod, 0, TestCluster.KEY).createdAt(cluster.now());
+    // With the container ID of its predecessor, the starting server would count as hung.
+    cluster.addPod(pod, 0, TestCluster.KEY).restartContainer().createdAt(cluster.now());
   }
 
   /** Returns the partitions that each node has left to migrate. */
