@@ -640,7 +640,6 @@
         <test.excludedTags/>
         <full.skip>false</full.skip>
         <libraries.phase>package</libraries.phase>
-        <property.seed>random</property.seed>
         <nightly.skip>false</nightly.skip>
         <javadoc.phase>prepare-package</javadoc.phase>
         <errorprone.option>${errorprone.plugin}</errorprone.option>

@@ -55,6 +55,20 @@ jobs:
             */target/*-reports/
             adapters/*/target/*-reports/
 
+  default-images:
+    name: Resolve the default images
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: .ci/tools crane >>"$GITHUB_PATH"
+      - run: .ci/release check-images
+
   build:
     name: Build
     runs-on: ubuntu-24.04

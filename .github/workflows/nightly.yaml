@@ -1,5 +1,5 @@
-# Runs all three test tiers, with 20,000 seeds that no earlier run has used. A failed seed prints the command that replays it.
-# Also runs the soak of the end-to-end suite on kind.
+# A release needs this workflow to pass. The job "test" uses fixed seeds. The jobs "explore" and "soak" use new ones, so their
+# failures become an issue and do not fail the workflow. See bootstrap/docs/development/releasing.md#the-release-gate.
 name: Nightly
 
 on:
@@ -15,7 +15,7 @@ concurrency:
 
 jobs:
   test:
-    name: Test all tiers
+    name: Test all tiers with fixed seeds
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:
@@ -30,11 +30,7 @@ jobs:
         with:
           init-shell: none
       - name: Run the nightly profile with all tools
-        env:
-          SEEDS: 20000
-        run: |
-          sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true \
-            .ci/run -Pnightly -Dseeds="$SEEDS" -Dseeds.from="$((GITHUB_RUN_NUMBER * SEEDS + 1))"
+        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run -Pnightly
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -61,6 +57,51 @@ jobs:
       - run: mvn --batch-mode -pl bootstrap -am -DskipTests package jib:buildTar
       - run: micromamba create --yes --prefix "$RUNNER_TEMP/scanner" --channel conda-forge grype
       - run: '"$RUNNER_TEMP/scanner/bin/grype" docker-archive:bootstrap/target/acko-image.tar --only-fixed --fail-on high'
+
+  explore:
+    name: Explore new ${{ matrix.inputs }}
+    strategy:
+      fail-fast: false
+      matrix:
+        inputs: [seeds, properties]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    env:
+      MAVEN_ARGS: --batch-mode --no-transfer-progress
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      # The step ends before the job does, which leaves time to save the reports.
+      - name: Run with inputs that no earlier run has used
+        id: tests
+        continue-on-error: true
+        timeout-minutes: 285
+        shell: bash
+        env:
+          INPUTS: ${{ matrix.inputs }}
+          SEEDS: 20000
+        run: |
+          if [ "$INPUTS" = seeds ]; then
+            options=(-pl adapters/simulation -am -Dtest=BulkSeedsTest -Dseeds="$SEEDS" -Dseeds.from="$((GITHUB_RUN_NUMBER * SEEDS + 1))")
+          else
+            tests=$(git grep -lE 'PropertySeed|AcceptedSpecs' -- '*Test.java' | xargs basename -s .java | paste -sd,)
+            options=(-Dtest="$tests,InputFuzzTest" -Dproperty.seed=random -Dfuzz.seconds=1200)
+          fi
+          mvn -Pnightly test "${options[@]}" 2>&1 | tee explore.log
+      - if: steps.tests.outcome == 'failure'
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: findings-${{ matrix.inputs }}-${{ github.run_attempt }}
+          path: |
+            explore.log
+            */target/*-reports/
+            adapters/*/target/*-reports/
+            adapters/simulation/target/data-loss.txt
 
   soak:
     name: Soak on real servers
@@ -93,15 +134,44 @@ jobs:
           sudo ip route add 10.244.0.0/16 via "$node"
       # The step ends before the job does, which leaves time to save the logs.
       - name: Run the soak with new seeds
+        id: tests
+        continue-on-error: true
         timeout-minutes: 95
-        run: mvn -pl bootstrap -am -Pe2e test -Dtest=SoakE2E -De2e.soak=PT1H -De2e.timeout-minutes=15
+        shell: bash
+        run: mvn -pl bootstrap -am -Pe2e test -Dtest=SoakE2E -De2e.soak=PT1H -De2e.timeout-minutes=15 2>&1 | tee soak.log
       - name: Save the logs of the node
-        if: failure()
+        if: steps.tests.outcome == 'failure'
+        continue-on-error: true
+        timeout-minutes: 5
         run: kind export logs bootstrap/target/e2e/kind
-      - if: failure()
+      - if: steps.tests.outcome == 'failure'
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: soak-logs-${{ github.run_attempt }}
+          name: findings-soak-${{ github.run_attempt }}
           path: |
+            soak.log
             bootstrap/target/e2e/
             bootstrap/target/surefire-reports/
+            bootstrap/target/data-loss.txt
+
+  # Runs no Maven plugin and no test, because it can write.
+  report:
+    name: Report the failures of new seeds
+    needs: [explore, soak]
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      issues: write # opens an issue and creates its label
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          pattern: findings-*
+          path: target/findings
+      - run: .ci/release report-findings target/findings "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID"
+        env:
+          GH_TOKEN: ${{ github.token }}

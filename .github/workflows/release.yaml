@@ -19,6 +19,7 @@ jobs:
     permissions:
       contents: read
       actions: read # lists the nightly runs
+      issues: read # lists the unexplained losses of data
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -37,12 +37,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs Jazzer on admission and on the parsers of server responses. An exception is a finding, and
- * so is an input that needs more than the time or the heap. {@code -Dfuzz.seconds} sets the length.
+ * so is an input that needs more than the time or the heap. Its inputs are always new, so it runs
+ * only if {@code -Dfuzz.seconds} sets the length.
  */
 @Tag("nightly")
+@EnabledIfSystemProperty(named = "fuzz.seconds", matches = "\\d+")
 public class InputFuzzTest {
   private static final List<JsonObject> SAMPLES = samples();
   private static final UnaryOperator<String> NODE =
@@ -74,7 +77,7 @@ public class InputFuzzTest {
                 "-timeout=20",
                 corpus.toString(),
                 "-max_len=400",
-                "-max_total_time=" + Integer.getInteger("fuzz.seconds", 1200))
+                "-max_total_time=" + Integer.getInteger("fuzz.seconds"))
             .redirectErrorStream(true)
             .redirectOutput(output.resolve("jazzer.log").toFile())
             .start();

@@ -2,7 +2,7 @@ package io.acko.domain;
 
 /**
  * The seed of the property tests. It is fixed, so that a commit always gets the same result, unless
- * {@code -Dproperty.seed} gives another number or {@code random}, as the nightly tier does.
+ * {@code -Dproperty.seed} gives another number or {@code random}, as one nightly job does.
  */
 public final class PropertySeed {
   public static final long VALUE = choose(System.getProperty("property.seed", "1"));

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the Jobs with the binaries in {@code ABSCTL} and {@code AEROSPIKE_SERVER}. */
+/**
+ * Runs the Jobs with the binaries in {@code ABSCTL} (the default version) and {@code
+ * AEROSPIKE_SERVER}.
+ */
 @Tag("full")
 class RealAbsctlTest {
   private static final Instant AEROSPIKE_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
@@ -236,7 +239,8 @@ class RealAbsctlTest {
   void restoresPlainFiles() throws Exception {
     load(10, Duration.ofDays(1), "* i test items by-n N 1 n N\n");
     runner.shell("bin/absctl backup -n test -d volume/old -h 127.0.0.1:" + port);
-    runner.shell("mkdir volume/cache; printf 'Version 3.1\\n# namespace cache\\n# first-file\\n' >volume/cache/a.asb");
+    runner.shell(
+        "mkdir volume/cache; printf 'Version 3.1\\n# namespace cache\\n# first-file\\n' >volume/cache/a.asb");
     replaceServer(120);
 
     assertThat(run(SampleJobs.restore(BackupId.PLAIN, nodes(), info("cluster-stable"), false)))
@@ -277,8 +281,9 @@ class RealAbsctlTest {
         .startsWith("PERMANENT RejectedByAerospike: Namespace test rejected 10 of 100");
   }
 
+  /** The default absctl lists the indexes even with {@code --no-indexes}, and fails on this one. */
   @Test
-  void setIndexIsRestoredWithTheOthers() throws Exception {
+  void setIndexFailsTheBackupUntilTheAdviceIsFollowed() throws Exception {
     load(10, Duration.ofDays(1), "* i test items by-n N 1 n N\n");
     assumeTrue(
         info("sindex-create:namespace=test;set=items;indexname=all;indextype=set")
@@ -286,12 +291,20 @@ class RealAbsctlTest {
         "the server has no set indexes");
     await().untilAsserted(() -> assertThat(info("sindex-list:")).contains("indexname=all"));
 
+    assertThat(failure(run(backup())))
+        .startsWith("PERMANENT InvalidSpec: Cannot back up namespace test")
+        .contains("sindex-delete", "enable-index: true");
+
+    assertThat(info("sindex-delete:namespace=test;indexname=all")).isEqualToIgnoringCase("ok");
+    await().untilAsserted(() -> assertThat(info("sets/test/items")).contains("enable-index=false"));
+    info("set-config:context=namespace;namespace=test;set=items;enable-index=true");
+    assertThat(info("sets/test/items")).contains("enable-index=true");
     BackupSummary backup = backUp();
     replaceServer(120);
 
     assertThat(run(SampleJobs.restore(backup.id(), nodes(), info("cluster-stable"), false)))
         .isEqualTo(restored(10, 0, 0));
-    assertThat(info("sindex-list:")).contains("indexname=all", "indexname=by-n");
+    assertThat(info("sindex-list:")).contains("indexname=by-n");
   }
 
   @Test

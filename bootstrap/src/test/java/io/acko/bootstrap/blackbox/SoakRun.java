@@ -1,6 +1,8 @@
 package io.acko.bootstrap.blackbox;
 
 import static io.acko.bootstrap.blackbox.Waits.await;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 
 import com.aerospike.client.AerospikeException;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
@@ -10,6 +12,10 @@ import io.acko.bootstrap.blackbox.SoakSpec.Storage;
 import io.acko.bootstrap.blackbox.SoakTotals.Counter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +32,9 @@ import java.util.Set;
  * stable again and audits every key. The seed fixes the choices, but not their timing.
  */
 final class SoakRun {
+  /** The nightly workflow looks for this file, which blocks a release. */
+  private static final Path DATA_LOSS = Path.of("target", "data-loss.txt");
+
   private static final int MAX_OPERATIONS_BETWEEN_ACTIONS = 600;
   private static final int EXAMPLES = 5;
 
@@ -256,11 +265,18 @@ final class SoakRun {
   }
 
   private void requireNone(List<?> findings, String what) {
-    if (!findings.isEmpty()) {
-      violation(
-          "%d %s, such as %s"
-              .formatted(findings.size(), what, findings.stream().limit(EXAMPLES).toList()));
+    if (findings.isEmpty()) {
+      return;
     }
+    String loss =
+        "%d %s, such as %s"
+            .formatted(findings.size(), what, findings.stream().limit(EXAMPLES).toList());
+    try {
+      Files.writeString(DATA_LOSS, position() + ": " + loss + "\n", CREATE, APPEND);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+    violation(loss);
   }
 
   private void violation(String message) {

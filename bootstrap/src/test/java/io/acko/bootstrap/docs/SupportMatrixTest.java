@@ -8,15 +8,37 @@ import io.acko.domain.FrozenRelease;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.BackupJobSettings;
-import io.acko.domain.spec.MonitoringSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the support matrix with the workflow, the chart and the code. */
 class SupportMatrixTest {
+  /** A name and a tag that starts with a version, such as {@code rclone/rclone:1.73.3}. */
+  private static final Pattern IMAGE =
+      Pattern.compile(
+          "(?<![\\w./:-])(?:[a-z][a-z0-9-]*/)?[a-z][a-z0-9-]+:(?:v|ce-)?\\d+[.-][\\w.-]*\\w(?:@sha256:\\w+)?");
+
+  /** Where an image is named that is really pulled, unlike those of simulated clusters. */
+  private static final List<String> IMAGE_SOURCES =
+      List.of(
+          "../.github/workflows",
+          "../README.md",
+          "../domain/src/main/java",
+          "../adapters/cli/src/main/java",
+          "../adapters/testkit/src/main/java/io/acko/adapters/testkit/controlplane",
+          "pom.xml",
+          "chart/values.yaml",
+          "samples",
+          "src/test/java/io/acko/bootstrap/blackbox");
+
   private final String page = DocPages.read(Path.of("docs/reference/support.md"));
 
   /** Ordered from the oldest to the newest versions. */
@@ -58,12 +80,19 @@ class SupportMatrixTest {
   }
 
   @Test
-  void namesTheDefaultImages() {
-    assertThat(page)
-        .contains(
-            "`" + MonitoringSettings.IMAGE + "`",
-            "`" + BackupJobSettings.DEFAULT_ABSCTL_IMAGE + "`",
-            "`" + BackupJobSettings.DEFAULT_RCLONE_IMAGE + "`");
+  void listsExactlyTheImagesThatTheProjectUses() throws IOException {
+    Set<String> used = new TreeSet<>();
+    for (String source : IMAGE_SOURCES) {
+      try (Stream<Path> files = Files.walk(Path.of(source))) {
+        files
+            .filter(Files::isRegularFile)
+            .forEach(file -> used.addAll(images(DocPages.read(file))));
+      }
+    }
+
+    assertThat(page.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]))
+        .as("the table in docs/reference/support.md#default-images")
+        .containsExactlyInAnyOrderElementsOf(used);
   }
 
   @Test
@@ -78,6 +107,10 @@ class SupportMatrixTest {
     assertThat(FrozenRelease.all().stream().map(FrozenRelease::version))
         .as("frozen releases; see docs/development/testing.md#upgrade-tests")
         .containsExactlyElementsOf(released);
+  }
+
+  private static List<String> images(String text) {
+    return IMAGE.matcher(text).results().map(MatchResult::group).toList();
   }
 
   private static String kubernetes(JsonObject job) {

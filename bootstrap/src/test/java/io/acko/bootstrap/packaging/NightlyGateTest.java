@@ -3,31 +3,78 @@ package io.acko.bootstrap.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code .ci/release check-nightly}, with a shell function in place of GitHub's CLI. */
+/** Runs the checks of {@code .ci/release}, with shell functions in place of gh and crane. */
 @Tag("full")
 class NightlyGateTest {
 
   @ParameterizedTest
   @CsvSource({
-    "echo success, 0, ''",
-    "echo cancelled; echo success, 0, ''",
-    "true, 1, has not passed on abc",
-    "echo cancelled, 1, has not passed on abc",
-    "echo success; echo failure, 1, has failed on abc",
-    "echo success; return 4, 4, ''"
+    "echo success, true, 0, ''",
+    "echo cancelled; echo success, true, 0, ''",
+    "true, true, 1, has not passed on abc",
+    "echo cancelled, true, 1, has not passed on abc",
+    "echo success; echo failure, true, 1, has failed on abc",
+    "echo success; return 4, true, 4, ''",
+    "echo success, echo issues/7; echo issues/8, 1, close issues/7 issues/8",
+    "echo success, return 4, 4, ''"
   })
-  void releaseNeedsAPassedRunAndNoFailedOne(String gh, int exitCode, String message)
+  void releaseNeedsAPassedRunAndNoFailedOneOrOpenLoss(
+      String runs, String losses, int exitCode, String message)
       throws IOException, InterruptedException {
-    String script = "gh() { %s; }; export -f gh; .ci/release check-nightly abc".formatted(gh);
+    String gh = "if [ $1 = run ]; then %s; else %s; fi".formatted(runs, losses);
 
-    Shell.Result result = new Shell(Path.of("..")).run("bash", "-c", script);
+    Shell.Result result = release("gh", gh, "check-nightly abc");
 
     assertThat(result.code()).as(result.out()).isEqualTo(exitCode);
     assertThat(result.out()).contains(message);
+  }
+
+  @Test
+  void onlyALossGetsTheLabelThatBlocksARelease(@TempDir Path findings)
+      throws IOException, InterruptedException {
+    assertThat(report(findings.resolve("absent"))).isEmpty();
+    assertThat(report(findings)).isEmpty();
+
+    Files.writeString(findings.resolve("explore.log"), "  replay:  acko simulate --seed 7\n");
+    assertThat(report(findings))
+        .contains("issue create --label triage", "runs/12", "acko simulate --seed 7");
+
+    Path target = Files.createDirectories(findings.resolve("findings-soak-1/bootstrap/target"));
+    Files.writeString(target.resolve("data-loss.txt"), "3 writes were lost\n");
+    assertThat(report(findings)).contains("issue create --label data-loss", "3 writes were lost");
+  }
+
+  @Test
+  void namesEveryDefaultImageThatDoesNotResolve() throws IOException, InterruptedException {
+    assertThat(release("crane", "true", "check-images").code()).isZero();
+
+    Shell.Result result =
+        release("crane", "[[ $3 != *absctl* && $3 != *temurin* ]]", "check-images");
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out())
+        .containsPattern("cannot resolve aerospike/absctl:\\S+ eclipse-temurin:\\S+;");
+  }
+
+  private static String report(Path findings) throws IOException, InterruptedException {
+    Shell.Result result =
+        release("gh", "echo \"$@\"", "report-findings '" + findings + "' runs/12");
+    assertThat(result.code()).as(result.out()).isZero();
+    return result.out();
+  }
+
+  private static Shell.Result release(String program, String body, String arguments)
+      throws IOException, InterruptedException {
+    String script =
+        "%s() { %s; }; export -f %s; .ci/release %s".formatted(program, body, program, arguments);
+    return new Shell(Path.of("..")).run("bash", "-c", script);
   }
 }

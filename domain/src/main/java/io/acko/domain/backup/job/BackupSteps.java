@@ -89,7 +89,7 @@ final class BackupSteps {
       sizeBytes += report.get().count("bytes-written");
       sampleWarning(name, written.records()).ifPresent(warnings::add);
     }
-    // absctl 1.1.1 skips set indexes, so the manifest has the definitions.
+    // A restore creates the indexes from the manifest, in the form that its server understands.
     String indexes = facts.text("indexes").strip();
     if (indexes.startsWith("ERROR")) {
       return failed("A node does not list its indexes: " + indexes);

@@ -45,8 +45,8 @@ END
       fail StoreCredentialsMissing "The Job got no credentials for $URL" ;;
     *'certificate signed by unknown authority'*)
       fail StoreAccessDenied "The certificate of $URL is from an unknown CA. Set caSecretName" ;;
-    *'failed to parse sindex'*)
-      fail InvalidSpec "Cannot $action, because this absctl cannot read a set index. Set spec.job.absctlImage to version 1.1.1 or newer" ;;
+    *'invalid sindex index type: set'*)
+      fail InvalidSpec "Cannot $action, because this absctl cannot read a set index that sindex-create made. Remove it with sindex-delete, then set enable-index: true for its set in spec.aerospikeConfig" ;;
     *ExpiredToken* | *RequestTimeTooSkewed*) reason=StoreUnavailable ;;
     *'StatusCode: 40'[13]* | *'RESPONSE 40'[13]* | pvc*'permission denied'* | pvc*'read-only file system'*)
       reason=StoreAccessDenied ;;

@@ -42,27 +42,4 @@ class ProductionScenarioTest {
 
     assertThat(Simulation.run(scenario).violations()).isEmpty();
   }
-
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "the next reconcile is a minute after the recount, routine, 1200010",
-    "a drained node stops counting above its threshold, routine, 1200070",
-    "a restarted node stops counting above its threshold, routine, 1200410",
-    "a scale-down follows a truncation, short, 1200431",
-    "a drain follows a scale-down to two pods, short, 1200595",
-    "the replacement of an evicted pod is killed, short, 1200493",
-    "a replacement that ran alone is deleted by force, chaos, 1300602",
-    "a disk was filled to the threshold before a truncation, reverts, 1300427",
-    "a restart follows a lower factor before the recount, routine, 1300290",
-    "a limit is raised twice during a rollout, routine, 25",
-    "evicted records return after a reset and a scale-down, short, 1200700",
-    "the recount follows the last scale-down, routine, 1302450",
-    "the StatefulSet of one rack is deleted, swarm, 1301946",
-    "the cutoff is removed while the status cannot be written, swarm, 1302666"
-  })
-  void seedHasNoViolations(String situation, String profile, long seed) {
-    SimulationResult outcome = Simulation.run(Scenario.of(Scenario.Profile.parse(profile), seed));
-
-    assertThat(outcome.violations()).as(() -> situation + ": " + outcome.text()).isEmpty();
-  }
 }

@@ -52,6 +52,7 @@ class RandomSeedsTest {
   private static SimulationResult runAndSometimesReplay(
       Scenario scenario, Queue<String> different) {
     SimulationResult outcome = Simulation.run(scenario);
+    DataLossLog.OF_THE_BUILD.check(outcome);
     if (scenario.seed() % REPLAY_PERIOD == 1) {
       SimulationResult again = Simulation.run(scenario.withChoices(outcome.choices()));
       if (again.traceHash() != outcome.traceHash()

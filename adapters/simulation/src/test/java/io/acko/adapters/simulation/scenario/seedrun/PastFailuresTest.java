@@ -1,0 +1,55 @@
+package io.acko.adapters.simulation.scenario.seedrun;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.scenario.Scenario;
+import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.Simulation;
+import io.acko.adapters.simulation.scenario.SimulationResult;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The seeds that have once failed. Add a row with the fix of each new one. */
+@Tag("full")
+class PastFailuresTest {
+  @ParameterizedTest(name = "{1} {2}: {0}")
+  @CsvSource({
+    "a limit is raised twice during a rollout, routine, 25",
+    "an isolated server misses a query, chaos, 1000662",
+    "a rebalance drops replicas before the status is written, short, 1001340",
+    "an nsup cycle precedes the rebalance to a lower factor, short, 1001391",
+    "an outdated cache shows an isolated server as never started, swarm, 1001565",
+    "the next reconcile is a minute after the recount, routine, 1200010",
+    "a drained node stops counting above its threshold, routine, 1200070",
+    "a node is split off while another is drained, short, 1200154",
+    "a restarted node stops counting above its threshold, routine, 1200410",
+    "a scale-down follows a truncation, short, 1200431",
+    "the replacement of an evicted pod is killed, short, 1200493",
+    "a drain follows a scale-down to two pods, short, 1200595",
+    "evicted records return after a reset and a scale-down, short, 1200700",
+    "a restart follows a lower factor before the recount, routine, 1300290",
+    "a disk was filled to the threshold before a truncation, reverts, 1300427",
+    "a replacement that ran alone is deleted by force, chaos, 1300602",
+    "the cluster did not become stable after a mistake, mistakes, 1301771",
+    "the StatefulSet of one rack is deleted, swarm, 1301946",
+    "a replacement is cut off before it is ready, swarm, 1302106",
+    "an isolated server gets a write after the others have rebalanced, short, 1302114",
+    "the recount follows the last scale-down, routine, 1302450",
+    "consent to a drain was requested without a risk, swarm, 1302486",
+    "the cutoff is removed while the status cannot be written, swarm, 1302666",
+    "consent to a drain was requested without a risk, reverts, 1302707",
+    "consent to a drain was requested without a risk, deletes, 1303108",
+    "servers evicted records at replication factor three, short, 1400095",
+    "a restart to larger storage stopped writes, routine, 1401050",
+    "a fitting change was refused with a warning, routine, 1401170",
+    "the status of an idle cluster was written, short, 1401674",
+    "the PDB of an idle cluster was written, swarm, 1401884",
+    "a planned restart loaded deleted records, deletes, 1403268"
+  })
+  void hasNoViolations(String situation, String profile, long seed) {
+    SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
+
+    assertThat(outcome.violations()).as(() -> situation + ": " + outcome.text()).isEmpty();
+  }
+}
