@@ -455,6 +455,8 @@ spec:
             - message: "clusterName cannot be changed: create a new AerospikeBackup"
               rule: "self.clusterName == oldSelf.clusterName"
           status:
+            default:
+              observedGeneration: 0
             properties:
               activeJob:
                 description: "Name of the Job, until its result is recorded."

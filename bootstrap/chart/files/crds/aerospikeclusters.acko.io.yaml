@@ -5835,6 +5835,8 @@ spec:
               rule: "!has(self.storage) || !has(self.storage.volumes) || !self.storage.volumes.exists(v,\
                 \ has(v.aerospike) && v.aerospike.path != '' && !v.aerospike.path.startsWith('/'))"
           status:
+            default:
+              observedGeneration: 0
             properties:
               aerospikeClusterSize:
                 description: "Cluster size reported by the Aerospike nodes. Absent\

@@ -494,6 +494,8 @@ spec:
               rule: "has(self.backupId) == has(oldSelf.backupId) && (!has(self.backupId)\
                 \ || self.backupId == oldSelf.backupId)"
           status:
+            default:
+              observedGeneration: 0
             properties:
               activeJob:
                 description: "Name of the Job, until its result is recorded."

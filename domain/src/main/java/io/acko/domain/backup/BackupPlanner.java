@@ -44,6 +44,7 @@ public record BackupPlanner(CircuitBreakerConfig config, String operatorImage) {
   public static boolean isSettled(BackupResource resource, Instant now) {
     return resource.metadata().deleting()
         || transferStatus(resource)
+            .filter(status -> status.observedGeneration() == resource.metadata().generation())
             .flatMap(BackupStatus::completionTime)
             .filter(time -> now.isAfter(time.plus(CLEANUP_PERIOD)))
             .isPresent();

@@ -29,9 +29,13 @@ record BackupPolicy(
     BackupResource.Backup backup, BackupObservation observed, JobAttemptPolicy job) {
 
   BackupPlan plan() {
-    return backup.status().phase() == BackupPhase.COMPLETED
-        ? job.done().plan(backup, observed)
-        : job.advance(this::next, this::ended, this::report);
+    if (backup.status().phase() == BackupPhase.COMPLETED) {
+      // An edit starts nothing, but GitOps tools wait until it is observed.
+      BackupStatus status = backup.status().withGeneration(backup.metadata().generation());
+      return job.done()
+          .plan(new BackupResource.Backup(backup.metadata(), backup.spec(), status), observed);
+    }
+    return job.advance(this::next, this::ended, this::report);
   }
 
   private BackupPlan next(ObservedCluster cluster) {

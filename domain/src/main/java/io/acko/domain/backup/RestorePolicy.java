@@ -75,7 +75,10 @@ record RestorePolicy(
 
   BackupPlan plan() {
     if (restore.status().phase() == BackupPhase.COMPLETED) {
-      return job.done().plan(restore, observed);
+      // An edit starts nothing, but GitOps tools wait until it is observed.
+      BackupStatus status = restore.status().withGeneration(restore.metadata().generation());
+      return job.done()
+          .plan(new BackupResource.Restore(restore.metadata(), restore.spec(), status), observed);
     }
 
     return job.advance(this::next, this::ended, this::report);

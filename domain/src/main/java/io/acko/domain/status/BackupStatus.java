@@ -71,6 +71,30 @@ public record BackupStatus(
     return with(clusterUid, startTime, Optional.of(summary));
   }
 
+  /** Returns a copy for a later generation of the spec that does not affect the result. */
+  public BackupStatus withGeneration(long generation) {
+    return new BackupStatus(
+        phase,
+        generation,
+        conditions.stream()
+            .map(
+                one ->
+                    new Condition(
+                        one.type(),
+                        one.status(),
+                        one.reason(),
+                        one.message(),
+                        generation,
+                        one.lastTransitionTime()))
+            .toList(),
+        attempts,
+        clusterUid,
+        startTime,
+        completionTime,
+        backup,
+        awaitsFormerJob);
+  }
+
   private BackupStatus with(
       Optional<Uid> cluster, Optional<Instant> start, Optional<BackupSummary> summary) {
     return new BackupStatus(

@@ -20,6 +20,7 @@ class AckoCompatibilityTest {
   /** Constraints that only our CRD has. */
   private static final Map<String, Map<String, String>> ADDED_CONSTRAINTS =
       Map.of(
+          "cluster.status", Map.of("default", "{\"observedGeneration\":0}"),
           "cluster.spec.size", Map.of("default", "0"),
           "cluster.spec.rackConfig.racks", Map.of("maxItems", "64"),
           "cluster.spec.rackConfig.racks[].rackLabel", Map.of("maxLength", "63"));

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Flattens a CRD's schema into a map from each field's path to its type and constraints. */
 public final class SchemaFields {
@@ -52,7 +53,7 @@ public final class SchemaFields {
   private void add(String path, JSONSchemaProps schema, boolean required) {
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("type", type(schema));
-    put(facts, "default", schema.getDefault() == null ? null : schema.getDefault().asString());
+    put(facts, "default", text(schema.getDefault()));
     put(facts, "min", whole(schema.getMinimum()));
     put(facts, "max", whole(schema.getMaximum()));
     put(facts, "minLength", schema.getMinLength());
@@ -80,6 +81,13 @@ public final class SchemaFields {
       return "int-or-string";
     }
     return schema.getType() == null ? "any" : schema.getType();
+  }
+
+  private static @Nullable String text(@Nullable JsonNode value) {
+    if (value == null) {
+      return null;
+    }
+    return value.isObject() ? value.toString() : value.asString();
   }
 
   private static @Nullable String whole(@Nullable Number number) {

@@ -223,8 +223,9 @@ final class ApiServerUnderTest {
 
   /** Returns the object once its controller has observed the current generation. */
   private Optional<JsonObject> rested(ApiCall call) {
-    if (call.kind() == SampleObject.CLAIM) {
+    if (call.kind() == SampleObject.CLAIM || call.kind() == SampleObject.CLUSTER) {
       // Kubernetes 1.35 bumps a new PVC's version at the first write, even without a change.
+      // So it does for a new cluster, because that write stores the default of its status.
       var _ = api.patch(path(call), RestClient.ContentType.MERGE_PATCH, JsonObject.EMPTY);
     }
     Optional<JsonObject> now = find(path(call));

@@ -92,7 +92,7 @@ final class ConditionCalculator {
         Status.of(available),
         available ? "ClusterAvailable" : "NoPodReady",
         count);
-    if (ready == Status.TRUE) {
+    if (ready == Status.TRUE && phase.phase() == ClusterPhase.COMPLETED) {
       put(ConditionType.READY, ready, "AllPodsReady", count);
       return;
     }

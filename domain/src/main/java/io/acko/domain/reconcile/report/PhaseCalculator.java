@@ -4,6 +4,7 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.disruption.facts.ForeignNodes;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
@@ -73,11 +74,30 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
         || (phase == ClusterPhase.ERROR && problem.is(Category.BOOTSTRAP));
   }
 
-  /** A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready. */
+  /**
+   * A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready. So is
+   * a paused one that would be Ready without the pause.
+   */
   boolean isReady(StatusInput input, ClusterHealth health) {
+    if (phase == ClusterPhase.PAUSED) {
+      return !pauseDelaysChange(input)
+          && progress(input, health).withBootstrap(input).isReady(input, health);
+    }
     return phase == ClusterPhase.HIBERNATED
         ? input.unfinishedBootstrap().isEmpty()
         : phase == ClusterPhase.COMPLETED && !health.rejectsWrites();
+  }
+
+  /** The health of a paused cluster refers to the last valid spec, and shows no later edit. */
+  private static boolean pauseDelaysChange(StatusInput input) {
+    JsonObject requested = input.observed().spec().document().without("paused");
+    // A hibernated cluster keeps the spec with which it stopped as the applied one.
+    Optional<JsonObject> reached =
+        ClusterHealth.isHibernated(input.observed()) || input.before().acceptedSpec().isEmpty()
+            ? input.before().lastValidSpec()
+            : Optional.empty();
+    return input.breaker().opening().isPresent()
+        || !reached.map(spec -> spec.without("paused")).equals(Optional.of(requested));
   }
 
   /**
@@ -137,7 +157,8 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     if (wait.isPresent()) {
       return new PhaseCalculator(busy, wait.get().message(), List.of(wait.get()));
     }
-    if (input.changedObjects()) {
+    // The writes for a paused cluster only protect its pods.
+    if (input.changedObjects() && !(input.mode() instanceof ReconcileMode.Paused)) {
       return new PhaseCalculator(busy, "Applying the desired state");
     }
     if (ClusterHealth.isHibernated(input.observed())) {

@@ -68,7 +68,7 @@ public final class StatusPrinter {
     breaker(out);
     status.progress().ifPresent(progress -> entry(out, "progress", progress.summary()));
 
-    if (!stored.isEmpty()) {
+    if (hasStatus()) {
       entry(
           out,
           "aerospike",
@@ -79,7 +79,7 @@ public final class StatusPrinter {
         .namespaces()
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
     status.faultTolerance().ifPresent(one -> entry(out, "replicas", one.summary()));
-    if (!stored.isEmpty()) {
+    if (hasStatus()) {
       entry(
           out,
           "backup",
@@ -98,6 +98,11 @@ public final class StatusPrinter {
     out.flush();
   }
 
+  /** Until the operator writes a status, the API server returns the default of the CRD. */
+  private boolean hasStatus() {
+    return !stored.without("observedGeneration").isEmpty();
+  }
+
   private void header(TextWriter out) {
     String phase = stored.text("phase").orElse("no phase yet");
     String health = status.health().isEmpty() ? "" : status.health() + " pods ready";
@@ -110,7 +115,7 @@ public final class StatusPrinter {
             health + (status.breaker().opening().isPresent() ? ", breaker open" : ""),
             "(" + headline.data() + ")"));
     if (headline.shown().isEmpty()) {
-      entry(out, "phase", stored.isEmpty() ? phase : phase + ": " + ProgressPrinter.reason(status));
+      entry(out, "phase", hasStatus() ? phase + ": " + ProgressPrinter.reason(status) : phase);
     } else {
       problem(out, headline);
       // Beside a problem, Completed would read as if that had ended.
@@ -129,7 +134,7 @@ public final class StatusPrinter {
           problem.reason().text() + ": " + problem.message());
     }
     String generation = metadata.text("generation").orElse("");
-    if (stored.isEmpty()) {
+    if (!hasStatus()) {
       entry(out, "note", "the operator has not written a status yet");
     } else if (!generation.equals(String.valueOf(status.observedGeneration()))) {
       entry(

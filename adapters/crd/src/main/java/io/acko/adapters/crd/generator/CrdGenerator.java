@@ -21,15 +21,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Generates the CRDs from the model classes during the build.
  *
  * <p>It corrects limitations of the fabric8 generator: printer columns are sorted by path (scripts
- * rely on ACKO's order), list map keys cannot be declared, and timestamps lack the {@code
- * date-time} format.
+ * rely on ACKO's order), list map keys cannot be declared, timestamps lack the {@code date-time}
+ * format, and the status cannot have a default.
  */
 final class CrdGenerator {
+  private static final String OBSERVED_GENERATION = "observedGeneration";
+
   private static final List<String> COLUMNS =
       List.of(
           "Cluster",
@@ -117,6 +120,17 @@ final class CrdGenerator {
       Optional<JSONSchemaProps> status = property(schema, "status");
       status.flatMap(s -> property(s, "conditions")).ifPresent(PostProcessor::keyByType);
       status.ifPresent(PostProcessor::markTimes);
+      status.ifPresent(PostProcessor::defaultToUnobserved);
+    }
+
+    /**
+     * Flux and Helm consider a resource without a status healthy. No resource has generation 0, and
+     * the operator reads a missing status the same way. A template never gets a status.
+     */
+    private static void defaultToUnobserved(JSONSchemaProps status) {
+      if (property(status, OBSERVED_GENERATION).isPresent()) {
+        status.setDefault(JsonNodeFactory.instance.objectNode().put(OBSERVED_GENERATION, 0));
+      }
     }
 
     /** The generator reads a rule on a record component from both the field and the accessor. */

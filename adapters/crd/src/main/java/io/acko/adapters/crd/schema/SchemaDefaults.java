@@ -10,9 +10,13 @@ import java.util.Optional;
 public final class SchemaDefaults {
   private SchemaDefaults() {}
 
-  /** Returns the object with a default for every missing field whose parent exists. */
+  /**
+   * Returns the object with a default for every missing field whose parent exists. It adds no
+   * status, because that is not part of what a user writes.
+   */
   public static JsonObject apply(CustomResourceDefinitions definition, JsonObject object) {
-    return map(Schema.of(definition), object);
+    JsonObject defaulted = map(Schema.of(definition), object);
+    return object.get("status").isPresent() ? defaulted : defaulted.without("status");
   }
 
   private static JsonValue apply(Schema schema, JsonValue value) {

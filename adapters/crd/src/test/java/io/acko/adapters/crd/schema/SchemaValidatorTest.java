@@ -113,6 +113,7 @@ class SchemaValidatorTest {
                 .text("spec", "aerospikeNetworkPolicy", "accessType"))
         .contains("pod");
     assertThat(completed("spec: {size: 1}").at("spec", "aerospikeNetworkPolicy")).isEmpty();
+    assertThat(completed("spec: {size: 1}").at("status")).isEmpty();
   }
 
   private static List<ValidationFinding> violations(String yaml) throws InvalidYamlException {

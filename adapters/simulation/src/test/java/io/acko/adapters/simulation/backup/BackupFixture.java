@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -19,9 +20,11 @@ import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +39,7 @@ import java.util.stream.IntStream;
  * A cluster with records, both loops of the operator and a backup store. It checks the invariants
  * of backups at every change. With one replica, a scan misses records while a server is down.
  */
-final class BackupFixture {
+public final class BackupFixture {
 
   static final List<String> KEYS = IntStream.range(0, 40).mapToObj(i -> "key-" + i).toList();
   static final String DESTINATION = "{\"s3\":{\"bucket\":\"backups\",\"prefix\":\"demo\"}}";
@@ -54,7 +57,7 @@ final class BackupFixture {
 
   final WhiteBoxCluster cluster;
   final ObjectStore objects;
-  final SimulatedBackupStore store = new SimulatedBackupStore();
+  public final SimulatedBackupStore store = new SimulatedBackupStore();
   final Set<String> violations = new TreeSet<>();
 
   private final SimulationEnvironment env;
@@ -77,14 +80,15 @@ final class BackupFixture {
   }
 
   /** Returns a cluster for {@link #withRecords} or {@link #withBackup}, which create it. */
-  static WhiteBoxCluster newCluster() {
+  public static WhiteBoxCluster newCluster() {
     WhiteBoxCluster cluster = new WhiteBoxCluster(1).withBackups();
     cluster.withTimeout(TIMEOUT.multipliedBy(2));
     return cluster;
   }
 
   /** Returns a cluster whose records survive a restart. */
-  static BackupFixture withRecords(WhiteBoxCluster cluster, UnaryOperator<JobRepository> bug) {
+  public static BackupFixture withRecords(
+      WhiteBoxCluster cluster, UnaryOperator<JobRepository> bug) {
     BackupFixture fixture = new BackupFixture(cluster, bug, true);
     KEYS.forEach(key -> fixture.write(key, key));
     cluster.advance(Duration.ofSeconds(10));
@@ -147,16 +151,16 @@ final class BackupFixture {
     return env.aerospike().through(env.user().pods().getFirst().key(), NAMESPACE).orElseThrow();
   }
 
-  ObjectKey backup(String name) {
+  public ObjectKey backup(String name) {
     return create(BackupKind.BACKUP, name, "\"destination\":" + DESTINATION);
   }
 
-  ObjectKey restoreNewest(String name) {
+  public ObjectKey restoreNewest(String name) {
     return create(BackupKind.RESTORE, name, "\"source\":" + DESTINATION);
   }
 
   /** Creates an hourly schedule that keeps two backups. */
-  ObjectKey schedule() {
+  public ObjectKey schedule() {
     return create(
         BackupKind.SCHEDULE,
         "hourly",
@@ -170,12 +174,12 @@ final class BackupFixture {
     return key;
   }
 
-  void patch(ObjectKey key, String patch) {
+  public void patch(ObjectKey key, String patch) {
     objects.edit(
         StoreWriter.USER, key, WriteCondition.ANY, object -> object.overlaidBy(json(patch)));
   }
 
-  void force(ObjectKey key) {
+  public void force(ObjectKey key) {
     patch(key, "{\"metadata\":{\"annotations\":{\"acko.io/force-reconcile\":\"true\"}}}");
   }
 
@@ -215,12 +219,12 @@ final class BackupFixture {
         .toList();
   }
 
-  void await(ObjectKey key, BackupPhase phase) {
+  public void await(ObjectKey key, BackupPhase phase) {
     engine.runUntil(() -> status(key, "phase").equals(phase.text()), TIMEOUT);
     assertThat(status(key, "phase")).as(ready(key)).isEqualTo(phase.text());
   }
 
-  void awaitReason(ObjectKey key, String reason) {
+  public void awaitReason(ObjectKey key, String reason) {
     engine.runUntil(() -> ready(key).startsWith(reason), TIMEOUT.multipliedBy(3));
     assertThat(ready(key)).startsWith(reason);
   }
@@ -250,8 +254,7 @@ final class BackupFixture {
     }
     if (change.before().body().text("status", "phase").equals(Optional.of("Completed"))) {
       require(
-          change.after().status().equals(change.before().status()),
-          "a completed status has changed");
+          result(change.after()).equals(result(change.before())), "a completed status has changed");
     }
     for (StoredObject backup : objects.list(BackupKind.BACKUP.kind())) {
       backup
@@ -260,6 +263,12 @@ final class BackupFixture {
           .ifPresent(
               id -> require(store.complete().contains(id), "a completed backup has no manifest"));
     }
+  }
+
+  /** Returns the status without the generation, which follows the edits of the spec. */
+  private static BackupStatus result(StoredObject transfer) {
+    BackupResource read = BackupMapping.read(BackupKind.BACKUP, transfer.body());
+    return ((BackupResource.Backup) read).status().withGeneration(0);
   }
 
   /** Checks that every backup with a manifest has every record. */

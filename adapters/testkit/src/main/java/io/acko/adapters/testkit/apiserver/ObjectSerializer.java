@@ -28,6 +28,10 @@ final class ObjectSerializer {
           "managedFields",
           "selfLink");
 
+  /** The default of a cluster's status in the CRD. */
+  private static final JsonObject DEFAULT_STATUS =
+      JsonObject.build().put("observedGeneration", 0).build();
+
   private final ObjectStore store;
 
   ObjectSerializer(ObjectStore store) {
@@ -89,7 +93,7 @@ final class ObjectSerializer {
     }
     return switch (stored.status()) {
       case ObjectStatus.OfCluster(var status) ->
-          status.equals(ClusterStatus.NONE) ? JsonObject.EMPTY : StatusMapping.write(status);
+          status.equals(ClusterStatus.NONE) ? DEFAULT_STATUS : StatusMapping.write(status);
       case ObjectStatus.Fields(var fields) -> fields;
       case PodState state -> PodStatusSerializer.of(state);
     };
