@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.WipeOracle;
+import io.acko.adapters.simulation.oracle.WriteBudgetOracle;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +37,7 @@ public final class DataLossLog {
               LastReplicaOracle.class,
               EvictionOracle.class,
               WipeOracle.class,
+              WriteBudgetOracle.class, // Reports the deletion of a PVC or a rack that is in use.
               SingleWriterOracle.class,
               DataAtRiskOracle.class,
               ExemptionOracle.class,

@@ -24,7 +24,8 @@ class DataLossLogTest {
 
     log.check(failed(2, "IdempotenceOracle", "HistoryOracle"));
     log.check(failed(3, "BackupOracle"));
-    assertThat(file).content().contains("--seed 2\n", "--seed 3\n");
+    log.check(failed(4, "WriteBudgetOracle"));
+    assertThat(file).content().contains("--seed 2\n", "--seed 3\n", "--seed 4\n");
   }
 
   private static SimulationResult failed(long seed, String... oracles) {
