@@ -113,7 +113,7 @@ class GitOpsHealthTest {
   @Test
   void pausedClusterIsDoneUnlessAPodIsDownOrAChangeWaits() throws Exception {
     startCluster();
-    set("spec.paused", true, ClusterPhase.PAUSED);
+    cluster.edit(spec -> spec.paused(true)).awaitPhase(ClusterPhase.PAUSED);
     assertHealth(CLUSTER, SUSPENDED);
 
     cluster.deletePod(cluster.pods().getFirst().name());
@@ -122,7 +122,7 @@ class GitOpsHealthTest {
     cluster.await(() -> cluster.isTrue(ConditionType.READY));
     assertHealth(CLUSTER, SUSPENDED);
 
-    set("spec.image", "aerospike:ce-8.1.2.0", ClusterPhase.PAUSED);
+    cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.0")).awaitPhase(ClusterPhase.PAUSED);
     assertHealth(CLUSTER, SUSPENDED_UNFINISHED);
   }
 

@@ -157,8 +157,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     if (wait.isPresent()) {
       return new PhaseCalculator(busy, wait.get().message(), List.of(wait.get()));
     }
-    // The writes for a paused cluster only protect its pods.
-    if (input.changedObjects() && !(input.mode() instanceof ReconcileMode.Paused)) {
+    if (input.changedObjects()) {
       return new PhaseCalculator(busy, "Applying the desired state");
     }
     if (ClusterHealth.isHibernated(input.observed())) {
