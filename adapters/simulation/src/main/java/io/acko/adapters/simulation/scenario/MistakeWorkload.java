@@ -41,9 +41,7 @@ final class MistakeWorkload {
   private static final String ACTOR = "mistake";
   private static final String HIBERNATED = "spec.lifecycle.hibernated";
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
-  private static final FieldEdit NEW_FILE =
-      new FieldEdit(
-          NAMESPACES + "[0].storage-engine.file", JsonValue.of("/opt/aerospike/data/new.dat"));
+  private static final JsonValue NEW_FILE = JsonValue.of("/opt/aerospike/data/new.dat");
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Duration LONGEST_MISTAKE = Duration.ofMinutes(12);
@@ -231,7 +229,7 @@ final class MistakeWorkload {
         && (denial.isPresent() || engine.runUntil(this::isRefusedByOperator, LONGEST_PAUSE))) {
       engine.addTrace("user", "keeps", mistake.change());
       edit =
-          IrreversibleEdit.NAMESPACE_OF_FILE.matches(mistake) ? NEW_FILE::applyTo : mistake.edit();
+          IrreversibleEdit.NAMESPACE_OF_FILE.matches(mistake) ? newFile()::applyTo : mistake.edit();
       denial = apply();
     }
     denial.ifPresent(oracle::reportDenial);
@@ -242,6 +240,12 @@ final class MistakeWorkload {
       }
       new StatusFollower(env).deleteStalePvcs();
     }
+  }
+
+  /** Moves the namespace whose name was mistyped to a file that was never used. */
+  private FieldEdit newFile() {
+    int index = mistake.change().contains(NAMESPACES + "[1].name") ? 1 : 0;
+    return new FieldEdit(NAMESPACES + "[" + index + "].storage-engine.file", NEW_FILE);
   }
 
   private void revertWithTwoReplicas() {

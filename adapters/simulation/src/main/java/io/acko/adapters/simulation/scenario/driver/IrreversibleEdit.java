@@ -26,7 +26,7 @@ public enum IrreversibleEdit {
           + "|storage-engine(\\.file)? ="),
 
   /** The header of a data file names its namespace, so the correction needs a new file. */
-  NAMESPACE_OF_FILE("namespaces\\[0]\\.name"),
+  NAMESPACE_OF_FILE("namespaces\\[\\d]\\.name"),
 
   /**
    * A removed pod leaves a PVC with stale data, which the user deletes before the pod returns. With

@@ -32,6 +32,7 @@ class PastFailuresTest {
     "a disk was filled to the threshold before a truncation, reverts, 1300427",
     "a replacement that ran alone is deleted by force, chaos, 1300602",
     "the cluster did not become stable after a mistake, mistakes, 1301771",
+    "the second namespace is created with a mistyped name, mistakes, 1404111",
     "the StatefulSet of one rack is deleted, swarm, 1301946",
     "a replacement is cut off before it is ready, swarm, 1302106",
     "an isolated server gets a write after the others have rebalanced, short, 1302114",
