@@ -120,6 +120,11 @@ public record ClusterSpec(
     return lifecycle.refillsOnRestart() || operation.filter(OnDemandOperation::refill).isPresent();
   }
 
+  /** Returns whether another spec is the same as this one, apart from {@code paused}. */
+  public boolean equalsExceptForPause(JsonObject other) {
+    return document.without("paused").equals(other.without("paused"));
+  }
+
   /** The rack with this id, if it is listed. */
   public Optional<Rack> rack(int id) {
     return racks().stream().filter(rack -> rack.id() == id).findFirst();

@@ -90,14 +90,13 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
 
   /** The health of a paused cluster refers to the last valid spec, and shows no later edit. */
   private static boolean pauseDelaysChange(StatusInput input) {
-    JsonObject requested = input.observed().spec().document().without("paused");
     // A hibernated cluster keeps the spec with which it stopped as the applied one.
     Optional<JsonObject> reached =
         ClusterHealth.isHibernated(input.observed()) || input.before().acceptedSpec().isEmpty()
             ? input.before().lastValidSpec()
             : Optional.empty();
     return input.breaker().opening().isPresent()
-        || !reached.map(spec -> spec.without("paused")).equals(Optional.of(requested));
+        || reached.filter(input.observed().spec()::equalsExceptForPause).isEmpty();
   }
 
   /**
