@@ -34,6 +34,8 @@ class MonitoringE2E {
                       .containsPattern("(?m)^aerospike_node_stats_cluster_size\\{.*} 2$")
                       .containsPattern("(?m)^aerospike_namespace_stop_writes\\{.*ns=\"test\".*} 0$")
                       .containsPattern("(?m)^aerospike_namespace_data_used_pct\\{.*ns=\"test\"")
+                      .containsPattern(
+                          "(?m)^aerospike_namespace_storage_engine_stop_writes_used_pct\\{.*} 70$")
                       .contains("team=\"a \\\"b\\\"\""));
       assertThat(cluster.pod(pod).require().getStatus().getContainerStatuses())
           .extracting(ContainerStatus::getRestartCount)
