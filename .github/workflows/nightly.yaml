@@ -93,6 +93,13 @@ jobs:
             options=(-Dtest="$tests,InputFuzzTest" -Dproperty.seed=random -Dfuzz.seconds=1200)
           fi
           mvn -Pnightly test "${options[@]}" 2>&1 | tee explore.log
+      # Also after a cancellation or the timeout of the job, because a loss must block a release.
+      - if: always()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: findings-loss-${{ matrix.inputs }}-${{ github.run_attempt }}
+          path: adapters/simulation/target/data-loss.txt
+          if-no-files-found: ignore
       - if: steps.tests.outcome == 'failure'
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -101,7 +108,6 @@ jobs:
             explore.log
             */target/*-reports/
             adapters/*/target/*-reports/
-            adapters/simulation/target/data-loss.txt
 
   soak:
     name: Soak on real servers
@@ -139,6 +145,13 @@ jobs:
         timeout-minutes: 95
         shell: bash
         run: mvn -pl bootstrap -am -Pe2e test -Dtest=SoakE2E -De2e.soak=PT1H -De2e.timeout-minutes=15 2>&1 | tee soak.log
+      # Also after a cancellation or the timeout of the job, because a loss must block a release.
+      - if: always()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: findings-loss-soak-${{ github.run_attempt }}
+          path: bootstrap/target/data-loss.txt
+          if-no-files-found: ignore
       - name: Save the logs of the node
         if: steps.tests.outcome == 'failure'
         continue-on-error: true
@@ -152,13 +165,12 @@ jobs:
             soak.log
             bootstrap/target/e2e/
             bootstrap/target/surefire-reports/
-            bootstrap/target/data-loss.txt
 
   # Runs no Maven plugin and no test, because it can write.
   report:
     name: Report the failures of new seeds
     needs: [explore, soak]
-    if: ${{ !cancelled() }}
+    if: always() # a cancelled run may have found a loss
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
