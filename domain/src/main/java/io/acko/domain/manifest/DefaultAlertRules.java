@@ -30,7 +30,6 @@ final class DefaultAlertRules {
     String job =
         "job=\"%s\",namespace=\"%s\""
             .formatted(names.metricsService().name(), names.cluster().namespace());
-    String size = "aerospike_node_stats_cluster_size{" + job + "}";
     JsonArray rules =
         JsonArray.of(
             alert(
@@ -55,11 +54,10 @@ final class DefaultAlertRules {
                     + "rejects writes."),
             usageAlert(names, "AerospikeHighDiskUsage", job, "device"),
             usageAlert(names, "AerospikeHighMemoryUsage", job, "memory"),
-            // A range, because the node of an exporter that is down may still be a member.
             alert(
                 cluster,
                 "AerospikeClusterSizeMismatch",
-                "%1$s < scalar(count(%1$s)) or %1$s > scalar(count(up{%2$s}))".formatted(size, job),
+                sizeMismatch(names, job),
                 "5m",
                 "critical",
                 "Aerospike node {{ $labels.instance }} reports cluster size {{ $value }}, "
@@ -71,9 +69,20 @@ final class DefaultAlertRules {
                 "5m",
                 "critical",
                 "The circuit breaker is open and reconciles are suspended. For the cause, "
-                    + "run: kubectl describe asc "
-                    + cluster));
+                    + "run: kubectl describe asc %s -n %s"
+                        .formatted(cluster, names.cluster().namespace())));
     return JsonObject.of("name", cluster + ".rules").with("rules", rules);
+  }
+
+  /**
+   * A range, because the node of an exporter that is down may still be a member. After hibernation,
+   * each server reports the size 0 until the slowest has loaded its records.
+   */
+  private static String sizeMismatch(ObjectNames names, String job) {
+    String size = "aerospike_node_stats_cluster_size{" + job + "}";
+    String tooSmall = "%1$s < scalar(count(%1$s))".formatted(size);
+    return "(%s) or %s > scalar(count(up{%s}))"
+        .formatted(unlessProblem(names, tooSmall, Reason.RESUMING), size, job);
   }
 
   /** A limit of 0 is disabled. */
@@ -96,10 +105,12 @@ final class DefaultAlertRules {
 
   /** Pods are down in every planned restart, and the others hold their share. */
   private static String unlessPlanned(ObjectNames names, String expression) {
-    String reasons =
-        Stream.of(Reason.PLANNED_CHANGE, Reason.HIBERNATING, Reason.RESUMING)
-            .map(Reason::text)
-            .collect(Collectors.joining("|"));
+    return unlessProblem(
+        names, expression, Reason.PLANNED_CHANGE, Reason.HIBERNATING, Reason.RESUMING);
+  }
+
+  private static String unlessProblem(ObjectNames names, String expression, Reason... problems) {
+    String reasons = Stream.of(problems).map(Reason::text).collect(Collectors.joining("|"));
     return "(%s) unless on () %s"
         .formatted(
             expression, ofCluster(names, "acko_cluster_problem", "reason=~\"" + reasons + "\""));

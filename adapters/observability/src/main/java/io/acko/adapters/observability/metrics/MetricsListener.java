@@ -96,7 +96,6 @@ public final class MetricsListener implements ReconcileListener {
     series.set(Metric.BREAKER_STATE, key, BreakerTransitions.number(breaker.state()));
     series.set(Metric.BREAKER_ACTIVE, key, breaker.opening().isPresent() ? 1 : 0);
     series.set(Metric.LAST_RECONCILE_ATTEMPT, key, (double) decision.at().getEpochSecond());
-    series.set(Metric.DESIRED_PODS, key, decision.observed().spec().size());
     if (decision.mode() instanceof ReconcileMode.Deleting) {
       // The status of a cluster that is being deleted is usually not written.
       series.set(Metric.PHASE, key, StatusGauges.number(ClusterPhase.DELETING));

@@ -19,10 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Exports a cluster's status as metrics. */
 final class StatusGauges {
+  private static final Pattern READY_OF_DESIRED = Pattern.compile("\\d+/(\\d{1,9})");
+
   private final ClusterSeries series;
   private final Map<ClusterKey, Instant> pausedSince = new ConcurrentHashMap<>();
 
@@ -33,6 +37,7 @@ final class StatusGauges {
   void update(ClusterKey key, ClusterStatus status, List<ObservedPod> pods, Instant at) {
     series.set(Metric.PHASE, key, status.phase().map(StatusGauges::number).orElse(0));
     series.set(Metric.READY_PODS, key, status.size());
+    desiredPods(status).ifPresent(desired -> series.set(Metric.DESIRED_PODS, key, desired));
     series.set(Metric.AEROSPIKE_CLUSTER_SIZE, key, status.aerospikeClusterSize().orElse(0));
     series.set(
         Metric.MIGRATING,
@@ -61,6 +66,12 @@ final class StatusGauges {
     showNamespaces(Metric.NAMESPACE_LIMIT, key, status, usage -> usage.limitPercent() / 100.0);
     showNamespaces(Metric.NAMESPACE_RECORDS, key, status, NamespaceStatus::records);
     showNamespaces(Metric.NAMESPACE_MIGRATING, key, status, NamespaceStatus::migratingPartitions);
+  }
+
+  /** Unlike {@code spec.size}, this ignores a rejected edit and is 0 during hibernation. */
+  private static Optional<Integer> desiredPods(ClusterStatus status) {
+    Matcher health = READY_OF_DESIRED.matcher(status.health());
+    return health.matches() ? Optional.of(Integer.parseInt(health.group(1))) : Optional.empty();
   }
 
   private static List<String> labels(ObservedPod pod, ClusterStatus status) {

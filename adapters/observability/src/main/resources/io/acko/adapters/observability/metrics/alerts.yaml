@@ -144,7 +144,7 @@ spec:
             max by (namespace, exported_namespace, name) (acko_cluster_ready_pods) < max by (namespace, exported_namespace, name) (acko_cluster_desired_pods)
             unless max by (namespace, exported_namespace, name) (
               acko_cluster_phase == 9 or acko_cluster_phase == 10 or acko_cluster_phase == 13
-              or acko_cluster_problem{reason="PlannedChange"})
+              or acko_cluster_problem{reason=~"PlannedChange|Resuming"})
           for: 15m
           labels: {severity: warning}
           annotations:
@@ -183,13 +183,22 @@ spec:
             runbook_url: '{{runbooks}}#aerospikeclusterfailed'
         - alert: AerospikeClusterDegraded
           expr: |-
-            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit|NoRoomForNodeLoss"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: A cluster has a problem that needs a person
             description: '{{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has the problem {{ $labels.reason }}. Run acko status for the cause and the action.'
             runbook_url: '{{runbooks}}#aerospikeclusterdegraded'
+        - alert: AerospikeNoRoomForNodeLoss
+          # It can last for months. With its own name, a silence for it hides no other problem.
+          expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="NoRoomForNodeLoss"}) == 1
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: The loss of one node would stop writes
+            description: 'The other nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} have no room for the records of a lost node. Run acko status for the action.'
+            runbook_url: '{{runbooks}}#aerospikenoroomfornodeloss'
         - alert: AerospikeDataAtRisk
           expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="NodesLost"}) == 1
           for: 30m

@@ -177,16 +177,43 @@ class ClusterAlertsTest {
 
   @Test
   void routineUpgradeFiresNoAlertOfEitherRuleSet() throws IOException, InterruptedException {
-    RoutineUpgrade upgrade = new RoutineUpgrade();
+    RoutineUpgrade upgrade = RoutineUpgrade.copying();
     Targets targets = new Targets(upgrade.operator(), upgrade.exporters());
 
     verify(
         targets,
         withOperatorRules(Duration.ofMinutes(150))
             .expectNoAlert()
-            .expectData("count(" + ever("aerospike_node_up == 0") + ") == " + RoutineUpgrade.SIZE)
+            .expectData("count(" + ever("aerospike_node_up == 0") + ") == 6")
             .expectData(ever("aerospike_namespace_data_used_pct >= 60"))
             .expectData("acko_cluster_condition{type='Ready'} == 1"));
+  }
+
+  @Test
+  void upgradeThatHoldsMigrationsFiresOnlyTheStandingAlert()
+      throws IOException, InterruptedException {
+    RoutineUpgrade upgrade = RoutineUpgrade.holding();
+
+    verify(
+        new Targets(upgrade.operator(), upgrade.exporters()),
+        withOperatorRules(Duration.ofMinutes(150))
+            .expectOnly("AerospikeNoRoomForNodeLoss", 1)
+            .expectData("count(" + ever("aerospike_node_up == 0") + ") == 3")
+            .expectData(ever("acko_cluster_problem{reason='MigrationsHeld'}") + " > 50")
+            .expectData("acko_cluster_condition{type='Ready'} == 1"));
+  }
+
+  @Test
+  void hibernationAndSlowResumeFireNoAlert() throws IOException, InterruptedException {
+    SlowResume resume = new SlowResume();
+
+    verify(
+        new Targets(resume.operator(), resume.exporters()),
+        withOperatorRules(Duration.ofMinutes(90))
+            .expectNoAlert()
+            .expectData(ever("acko_cluster_desired_pods == 0 and acko_cluster_phase == 13"))
+            .expectData(ever("acko_cluster_problem{reason='Resuming'}") + " > 20")
+            .expectData("acko_cluster_phase == 2"));
   }
 
   @Test

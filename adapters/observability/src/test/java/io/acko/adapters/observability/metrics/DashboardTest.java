@@ -70,6 +70,30 @@ class DashboardTest {
     failed.verify(recording);
   }
 
+  /** Clusters in two namespaces can have the same name. */
+  @Test
+  @Tag("full")
+  void panelsShowTheNamespaceOfTheClusterAndNotOfTheOperator()
+      throws IOException, InterruptedException {
+    assertThat(DASHBOARD).doesNotContainPattern("(?<!\\{\\{namespace}}/)\\{\\{name}}");
+    List<String> queries =
+        expressions().stream()
+            .filter(query -> query.contains("by (namespace, name"))
+            .filter(FAULT_METRIC.asPredicate().negate())
+            .toList();
+    assertThat(queries).hasSizeGreaterThan(10);
+    Promtool test = new Promtool(directory, JsonObject.EMPTY, Duration.ofMinutes(10));
+    for (String query : queries) {
+      test.expectData(
+          "("
+              + query
+              + ") and on (namespace) label_replace(vector(1), 'namespace', 'data', '', '')");
+    }
+
+    test.verify(new ScrapeRecording());
+    test.verify(new ScrapeRecording().renamingLabels());
+  }
+
   @Test
   void alertsAndPanelsUseOnlyDocumentedMetrics() throws IOException {
     String page = Files.readString(Path.of("../../bootstrap/docs/reference/metrics.md"));

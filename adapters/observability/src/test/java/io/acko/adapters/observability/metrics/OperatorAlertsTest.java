@@ -122,6 +122,9 @@ class OperatorAlertsTest {
                   "AerospikeClusterDegraded",
                   r -> r.withProblem(Reason.DISRUPTION_OVERDUE, during(1, Double.NaN))),
               Map.entry(
+                  "AerospikeNoRoomForNodeLoss",
+                  r -> r.withProblem(Reason.NO_ROOM_FOR_NODE_LOSS, during(1, Double.NaN))),
+              Map.entry(
                   "AerospikeDataAtRisk",
                   r -> r.withProblem(Reason.NODES_LOST, during(1, Double.NaN))),
               Map.entry(
@@ -278,6 +281,21 @@ class OperatorAlertsTest {
             });
 
     after(BEGIN.plusMinutes(25)).expectOnly("AerospikeClusterSplit", 1).verify(split);
+  }
+
+  @Test
+  void rejectedSizeFiresOnlyTheBreakerAlert() throws IOException, InterruptedException {
+    TestCluster cluster = TestCluster.stable(3);
+    ScrapeRecording rejected =
+        ScrapeRecording.ofOperator(
+            cluster,
+            at -> {
+              if (at.equals(BEGIN)) {
+                cluster.withUnappliedSpec(TestCluster.spec(9));
+              }
+            });
+
+    after(BEGIN.plusMinutes(25)).expectOnly("AerospikeCircuitBreakerOpen", 1).verify(rejected);
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
@@ -13,11 +14,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The scrapes of an upgrade of a half-full cluster, as the real planner performs it. The other
- * nodes copy the share of each absent pod, and migrations are as slow as under load.
+ * The scrapes of an upgrade of a half-full cluster, as the real planner performs it. Migrations are
+ * as slow as under load.
  */
 final class RoutineUpgrade {
-  static final int SIZE = 6;
   private static final int USED_PERCENT = 50;
   private static final Duration START = Duration.ofMinutes(5);
 
@@ -27,15 +27,35 @@ final class RoutineUpgrade {
   private static final Duration COLD_START = Duration.ofMinutes(7);
   private static final Duration MIGRATIONS = Duration.ofMinutes(4);
 
-  private final TestCluster cluster = TestCluster.stable(SIZE);
+  private static final Duration HOLD = Duration.ofHours(1);
+
+  private final int size;
+  private final boolean holds;
+  private final TestCluster cluster;
   private final List<Restart> restarts = new ArrayList<>();
   private final Map<Duration, String> absentPods = new HashMap<>();
   private final ScrapeRecording operator;
 
   private record Restart(String pod, Duration left, Duration returned) {}
 
-  RoutineUpgrade() {
+  private RoutineUpgrade(ClusterSpec spec, boolean holds) {
+    this.size = spec.size();
+    this.holds = holds;
+    cluster = TestCluster.stable(spec);
     operator = ScrapeRecording.ofOperator(cluster, this::advance);
+  }
+
+  /** Six nodes, which copy the share of each absent pod. */
+  static RoutineUpgrade copying() {
+    return new RoutineUpgrade(TestCluster.spec(6), /* holds= */ false);
+  }
+
+  /** Three nodes, which have no room for that and hold migrations, while clients add records. */
+  static RoutineUpgrade holding() {
+    JsonObject lifecycle = JsonObject.of("maxMigrationHold", HOLD.toMinutes() + "m");
+    return new RoutineUpgrade(
+        ClusterSpec.read(TestCluster.spec(3).document().with("lifecycle", lifecycle)),
+        /* holds= */ true);
   }
 
   ScrapeRecording operator() {
@@ -43,14 +63,15 @@ final class RoutineUpgrade {
   }
 
   List<ScrapeRecording> exporters() {
-    return IntStream.range(0, SIZE).mapToObj(this::exporter).toList();
+    return IntStream.range(0, size).mapToObj(this::exporter).toList();
   }
 
   private ScrapeRecording exporter(int ordinal) {
     String pod = "demo-0-" + ordinal;
-    return ScrapeRecording.ofExporter(ordinal, SIZE)
+    return ScrapeRecording.ofExporter(ordinal, size)
         .with("aerospike_node_up", at -> isAbsent(pod, at) ? 0 : 1)
-        .with("aerospike_node_stats_cluster_size", at -> isAbsent(pod, at) ? Double.NaN : size(at))
+        .with(
+            "aerospike_node_stats_cluster_size", at -> isAbsent(pod, at) ? Double.NaN : members(at))
         .with("aerospike_namespace_data_used_pct", at -> isAbsent(pod, at) ? Double.NaN : used(at));
   }
 
@@ -65,6 +86,15 @@ final class RoutineUpgrade {
         .reporting("namespace/test/data_used_pct", String.valueOf(used(at)))
         .reporting("namespace/test/data_avail_pct", String.valueOf(95 - used(at)))
         .reporting("statistics/migrate_partitions_remaining", String.valueOf(partitionsLeft));
+    if (holds) {
+      cluster.withAgents().toldToHold(HOLD);
+    }
+    if (holds && absentPods.containsKey(at)) {
+      cluster
+          .reporting("namespace/test/migrate_tx_partitions_remaining", "1350")
+          .reporting("service/migrate-threads", "0")
+          .reporting("service/migrate-max-num-incoming", "0");
+    }
     if (partitionsLeft > 0) {
       cluster.reporting("cluster-stable", "ERROR::unstable-cluster");
     }
@@ -94,6 +124,9 @@ final class RoutineUpgrade {
         .server(absent ? ServerContainerState.RUNNING : ServerContainerState.READY);
     Duration lastChange = absent ? restart.left() : restart.returned();
     cluster.joined("A" + lastChange.toMinutes());
+    if (holds && absent) {
+      return 1350;
+    }
     return Math.max(0, lastChange.plus(MIGRATIONS).minus(at).toSeconds());
   }
 
@@ -101,11 +134,11 @@ final class RoutineUpgrade {
     return pod.equals(absentPods.get(at));
   }
 
-  private int size(Duration at) {
-    return absentPods.containsKey(at) ? SIZE - 1 : SIZE;
+  private int members(Duration at) {
+    return absentPods.containsKey(at) ? size - 1 : size;
   }
 
   private int used(Duration at) {
-    return USED_PERCENT * SIZE / size(at);
+    return holds ? USED_PERCENT + (int) at.toMinutes() / 30 : USED_PERCENT * size / members(at);
   }
 }
