@@ -6,6 +6,7 @@ import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.Problem;
@@ -130,8 +131,23 @@ final class PlannedChange {
     return pod.server() == ServerContainerState.RUNNING
         && !pod.terminating()
         && pod.problem().isEmpty()
-        && state.hasLeftAsPlanned(pod.name())
+        && (state.hasLeftAsPlanned(pod.name()) || isResumingUnhindered())
         && isYoungerThan(LONGEST_COLD_START, pod);
+  }
+
+  /** Resumed servers wait for each other, so a single one that cannot start stops the progress. */
+  private boolean isResumingUnhindered() {
+    Optional<HibernationState> hibernation = input.operatorState().hibernation();
+    if (hibernation.isEmpty() || input.observed().resource().lifecycle().isHibernated()) {
+      return false;
+    }
+    return hibernation.get().memberPods().keySet().stream()
+        .map(input.observed()::pod)
+        .allMatch(member -> member.filter(PlannedChange::runsWithoutProblem).isPresent());
+  }
+
+  private static boolean runsWithoutProblem(ObservedPod pod) {
+    return pod.isServerStarted() && pod.problem().isEmpty();
   }
 
   private boolean isYoungerThan(Duration age, ObservedPod pod) {

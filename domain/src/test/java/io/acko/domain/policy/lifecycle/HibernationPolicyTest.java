@@ -22,6 +22,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.Condition.Status;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,6 +175,24 @@ class HibernationPolicyTest {
     assertThat(held.reason()).isEqualTo("Resuming");
     assertThat(held.message()).contains("demo-0-1");
     assertThat(cluster.status().phase()).contains(ClusterPhase.SCALING_UP);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 60, false", "2, 60, true", "3, 300, true"})
+  void resumeIsOverdueUnlessAllServersAreLoading(int pods, int minutes, boolean overdue) {
+    TestCluster cluster = sleeping(3);
+    cluster.withUnappliedSpec(Clusters.persistent(3)).reconcile();
+    for (int i = 0; i < pods; i++) {
+      cluster
+          .addPod("demo-0-" + i, 0, "0")
+          .createdAt(cluster.now())
+          .server(ServerContainerState.RUNNING);
+    }
+    cluster.reconcile();
+
+    cluster.later(Duration.ofMinutes(minutes)).reconcile();
+
+    assertThat(cluster.status().problem(Reason.DISRUPTION_OVERDUE).isPresent()).isEqualTo(overdue);
   }
 
   @ParameterizedTest

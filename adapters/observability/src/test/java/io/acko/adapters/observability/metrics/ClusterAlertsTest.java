@@ -209,10 +209,10 @@ class ClusterAlertsTest {
 
     verify(
         new Targets(resume.operator(), resume.exporters()),
-        withOperatorRules(Duration.ofMinutes(90))
+        withOperatorRules(Duration.ofMinutes(120))
             .expectNoAlert()
             .expectData(ever("acko_cluster_desired_pods == 0 and acko_cluster_phase == 13"))
-            .expectData(ever("acko_cluster_problem{reason='Resuming'}") + " > 20")
+            .expectData(ever("acko_cluster_problem{reason='Resuming'}") + " > 50")
             .expectData("acko_cluster_phase == 2"));
   }
 

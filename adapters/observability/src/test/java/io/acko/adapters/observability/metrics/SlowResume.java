@@ -21,7 +21,7 @@ final class SlowResume {
   private static final Duration RESUME = Duration.ofMinutes(30);
   private static final Duration PODS_CREATED = RESUME.plusMinutes(1);
   private static final Duration OTHERS_LOADED = RESUME.plusMinutes(5);
-  private static final Duration FIRST_LOADED = RESUME.plusMinutes(25);
+  private static final Duration FIRST_LOADED = RESUME.plusMinutes(55);
 
   private final TestCluster cluster = TestCluster.stable(SPEC).withPvcs();
   private final ScrapeRecording operator;
