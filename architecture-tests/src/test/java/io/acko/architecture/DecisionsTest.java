@@ -17,7 +17,7 @@ import io.acko.domain.status.Problem;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Conditions and messages are for people. Decisions read typed state instead (ADR 0090). */
+/** Conditions and messages are for people. Decisions read typed state instead. */
 class DecisionsTest {
   private static final Map<Class<?>, String> DISPLAY_METHODS =
       Map.of(

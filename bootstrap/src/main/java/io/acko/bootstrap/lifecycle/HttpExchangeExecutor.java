@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 /**
  * Runs each exchange of an HTTP server on a virtual thread. Beyond a limit it interrupts the
  * oldest, which closes its connection. Refusing the newest instead would let slow clients lock out
- * the kubelet and the API server (ADR 0093).
+ * the kubelet and the API server.
  */
 public final class HttpExchangeExecutor implements Executor {
   private static final int MAX_RUNNING = 256;

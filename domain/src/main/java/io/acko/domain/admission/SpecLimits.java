@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * Limits the size of a spec, so that no rule and no policy does unbounded work. It is checked
- * before anything else reads the spec (ADR 0093).
+ * before anything else reads the spec.
  */
 public final class SpecLimits {
   /** The field that replaces those which could not be read. Its value names one and says why. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable sorted map backed by two arrays.
  *
  * <p>The JDK has no sorted equivalent of {@link List#copyOf}, so records would have to copy
- * defensively. Copying tree maps took an eighth of the reconcile time (ADR 0048).
+ * defensively. Copying tree maps took an eighth of the reconcile time.
  */
 @SuppressWarnings("JdkObsolete") // Records declare SortedMap and need no navigation.
 public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extends AbstractMap<K, V>

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Builds the default security contexts of a pod and of the operator's containers (ADR 0066).
+ * Builds the default security contexts of a pod and of the operator's containers (ADR 0089).
  *
  * <p>The server and exporter images run as root unless a user is set. Root keeps the file
  * capabilities, because the server's directories in the image belong to another user. Other users

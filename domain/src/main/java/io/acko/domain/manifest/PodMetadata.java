@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Changes the user's labels and annotations on a running pod (ADR 0094). */
+/** Changes the user's labels and annotations on a running pod (ADR 0021). */
 public final class PodMetadata {
   private static final List<String> SECTIONS = List.of("labels", "annotations");
 

@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds the preflight pod of a rack from its {@link PodTemplate} (ADR 0063). The pod is Ready when
- * all of its containers run, the server serves as a cluster of one node, and the exporter has
- * answered a scrape.
+ * Builds the preflight pod of a rack from its {@link PodTemplate}. The pod is Ready when all of its
+ * containers run, the server serves as a cluster of one node, and the exporter has answered a
+ * scrape.
  *
  * <p>Its name is a digest of its content without the rack's placement, so racks that would start
  * the same containers share one pod, unless their scheduling constraints change.

@@ -9,7 +9,7 @@ import java.util.function.Function;
 /**
  * Determines which configuration a pod runs with. Its annotation has the hash from the pod
  * template, but the file is copied later, from a ConfigMap that may be newer, or older in the
- * kubelet's cache (ADR 0046).
+ * kubelet's cache (ADR 0021).
  */
 public final class ConfigHash {
   /** The ConfigMap key that holds the {@link #seal}. */

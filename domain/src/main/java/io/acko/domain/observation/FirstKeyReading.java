@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The first of the consecutive observations in which the same pods reported the same cluster key,
- * with or without migrations. It lets the stability window overlap with them (ADR 0078).
+ * with or without migrations. It lets the stability window overlap with them (ADR 0018).
  *
  * <p>It is not persisted, because that would cost a status write for each key. A new operator
  * process starts with its own first observation.

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The backoff of one write that did not reach its desired state (ADR 0062). It is kept in memory.
+ * The backoff of one write that did not reach its desired state. It is kept in memory.
  *
  * <p>A successful apply has one too. It is dropped when the next plan no longer needs the write.
  *

@@ -35,7 +35,7 @@ import java.util.Set;
  *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
  *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
  *       the first phase starts again. The delay usually begins with the first reading of the
- *       cluster key, so it overlaps with migrations (ADR 0078). {@link DisruptionCheckResult} has
+ *       cluster key, so it overlaps with migrations (ADR 0018). {@link DisruptionCheckResult} has
  *       the exceptions.
  * </ol>
  *

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Something that is wrong with a cluster, or that a change waits for (ADR 0090).
+ * Something that is wrong with a cluster, or that a change waits for.
  *
  * @param subject the name of the pod, namespace or object; empty for the whole cluster
  * @param message what was observed. It is for people, and no decision reads it

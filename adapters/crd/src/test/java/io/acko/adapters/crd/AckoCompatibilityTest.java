@@ -47,7 +47,7 @@ class AckoCompatibilityTest {
             expected.remove("required");
           }
           Map<String, String> actual = new TreeMap<>(ours.getOrDefault(path, new TreeMap<>()));
-          // The general limits of ADR 0093.
+          // The general limits on the size of a spec.
           if (!expected.containsKey("maxItems")) {
             actual.remove(
                 "maxItems", "" + SpecLimits.maxItems(path.substring(path.lastIndexOf('.') + 1)));

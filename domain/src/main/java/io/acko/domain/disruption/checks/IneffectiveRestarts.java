@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public final class IneffectiveRestarts {
 
-  /** A pod that copied another version of the ConfigMap may have lost a race (ADR 0046). */
+  /** A pod that copied another version of the ConfigMap may have lost a race (ADR 0021). */
   private static final int MAX_FOR_COPIED_FILE = 3;
 
   private IneffectiveRestarts() {}

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Recognizes a scale-down that follows a scale-up closely, as when an autoscaler and a GitOps tool
- * both set the size. Only such a scale-down waits for the scale-down delay (ADR 0079).
+ * both set the size. Only such a scale-down waits for the scale-down delay.
  */
 public final class SizeFlapping {
   /** Longer than the sync periods of autoscalers and GitOps tools. */

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds a pod whose replacement could not be scheduled because of a change (ADR 0063).
+ * Finds a pod whose replacement could not be scheduled because of a change.
  *
  * <p>The preflight pod alone cannot show that. It has no PVCs, and it needs room beside the pods
  * that it would replace.

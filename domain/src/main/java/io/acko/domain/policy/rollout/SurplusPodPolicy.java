@@ -9,7 +9,7 @@ import io.acko.domain.state.topology.RackStatefulSet;
 
 /**
  * Removes a surplus pod that serves no requests before any other change: a pod that is Pending,
- * crashes, or cannot join a full cluster. Every other disruption would wait for it (ADR 0076).
+ * crashes, or cannot join a full cluster. Every other disruption would wait for it (ADR 0020).
  */
 public final class SurplusPodPolicy implements ReconcilePolicy {
 

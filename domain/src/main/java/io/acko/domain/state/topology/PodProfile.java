@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Selects the defaults of a rack's pods, above all the user that the server runs as (ADR 0066).
+ * Selects the defaults of a rack's pods, above all the user that the server runs as (ADR 0089).
  *
  * <p>Only its owner can read a file that the server has created, so a rack that may have run as
  * root stays root until the spec sets another user. The profile is an annotation of the StatefulSet

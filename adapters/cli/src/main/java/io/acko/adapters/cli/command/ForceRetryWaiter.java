@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Determines the result of a forced retry. The operator removes the annotation only after it has
- * written the status of that retry (ADR 0006).
+ * written the status of that retry.
  */
 final class ForceRetryWaiter {
   private static final int FAILED = 1;

@@ -21,7 +21,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Parses Kubernetes objects of any depth and size with bounded memory and stack (ADR 0093).
+ * Parses Kubernetes objects of any depth and size with bounded memory and stack.
  *
  * <p>A field of the second level, such as {@code spec.aerospikeConfig}, that exceeds a limit is
  * left out, and its parent gets the field {@link SpecLimits#UNREADABLE}. The rest of the object

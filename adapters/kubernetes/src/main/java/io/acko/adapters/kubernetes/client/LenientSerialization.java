@@ -19,7 +19,7 @@ import tools.jackson.core.type.TypeReference;
 
 /**
  * Reads the lists and watch events of the informers, so that one unreadable object cannot break
- * them. Such an object stays in the cache, with the cause in its metadata (ADR 0093).
+ * them. Such an object stays in the cache, with the cause in its metadata.
  */
 public final class LenientSerialization extends KubernetesSerialization {
   /** Returns why a part of a cached object is missing, if one is. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * <p>Server-side apply removes only fields that the same field manager applied earlier. Fields from
  * ACKO's updates would remain: a sidecar that is no longer in the spec, or an old port that the API
- * server rejects as a duplicate (ADR 0035).
+ * server rejects as a duplicate.
  */
 final class FieldManagerMigration {
   /** ACKO's field manager name, which defaults to the name of its binary. */

@@ -43,7 +43,7 @@ public final class EventDedupOracle implements Oracle {
   private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
 
-  /** The openings including those of trials whose status write did not succeed (ADR 0062). */
+  /** The openings including those of trials whose status write did not succeed. */
   private final Map<String, Integer> unsavedOpenings = new TreeMap<>();
 
   private final Map<String, Opening> lastOpening = new TreeMap<>();

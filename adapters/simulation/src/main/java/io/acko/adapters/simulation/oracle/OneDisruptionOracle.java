@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * permanently removed. Hibernation is exempt. A batch has the requested size, up to the replication
  * factor minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a drain
  * or a repair. A pod without a PVC that has not started counts as removed once the spec no longer
- * has it, because its StatefulSet must remove the later pods first (ADR 0076).
+ * has it, because its StatefulSet must remove the later pods first (ADR 0020).
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;

@@ -6,7 +6,7 @@
  * <ul>
  *   <li>scheduling constraints other than pod count, taints, node names and anti-affinity;
  *   <li>failures beyond the replication factor, where only the operator's own disruptions are
- *       checked (ADR 0043);
+ *       checked;
  *   <li>two active leaders (a former leader sends its pending write and exits) and lease renewal;
  *   <li>network partitions that isolate more than one server or the operator;
  *   <li>the HTTP requests of informers, which the Kubernetes adapter's tests cover;

@@ -52,7 +52,7 @@ final class ClusterSnapshot {
         + pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("");
   }
 
-  /** Ignores empty annotation maps and finalizers, which remain after a revert (ADR 0038). */
+  /** Ignores empty annotation maps and finalizers, which remain after a revert. */
   private static JsonObject withoutEmptied(StoredObject object) {
     JsonObject written = withoutTemplateCopy(object);
     JsonObject metadata = written.map("metadata").without("finalizers");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The ConfigMap changes between a pod's creation and its init container (ADR 0046). */
+/** The ConfigMap changes between a pod's creation and its init container (ADR 0021). */
 @SimulationTest
 class ConfigMapRaceTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(15);

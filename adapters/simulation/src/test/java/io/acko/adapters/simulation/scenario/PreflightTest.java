@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A change reaches the database pods only after its preflight (ADR 0063). */
+/** A change reaches the database pods only after its preflight. */
 @SimulationTest
 class PreflightTest {
   private static final Duration SETTLE_TIME = Duration.ofMinutes(12);
