@@ -71,32 +71,40 @@ public final class ProjectedClusterState {
             expected.orElse(RenderedManifests.NOT_CREATED_YET),
             existing.map(ObservedObject::version).orElse(ResourceVersion.ZERO),
             Optional.of(cluster.resource().uid()),
-            false,
+            /* terminating= */ false,
             body));
     return with(cluster, objects);
   }
 
   private static ObservedCluster withReadyPreflightPod(ObservedCluster cluster, String name) {
-    Optional<String> none = Optional.empty();
     List<ObservedPod> pods = new ArrayList<>(cluster.preflight().pods());
-    pods.add(
-        new ObservedPod(
-            name,
-            RenderedManifests.NOT_CREATED_YET,
-            ResourceVersion.ZERO,
-            0,
-            /* terminating= */ false,
-            /* forceDeleted= */ false,
-            new ObservedPod.Revision(none, "", "", "", "", "", "", List.of()),
-            new ObservedPod.Network(none, none, none, 0, Optional.empty(), false, none),
-            new ObservedPod.Containers(ServerContainerState.READY, Optional.empty(), none, none),
-            new ObservedPod.Readiness(
-                /* ready= */ true, Optional.empty(), false, false, false, false),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty()));
+    pods.add(readyPod(name));
     return cluster.withPreflightPods(pods);
+  }
+
+  /** Returns a pod of which nothing is known except that it is ready. */
+  private static ObservedPod readyPod(String name) {
+    var containers =
+        new ObservedPod.Containers(
+            ServerContainerState.READY,
+            /* problem= */ Optional.empty(),
+            /* containerRunId= */ Optional.empty(),
+            /* dynamicConfigRunId= */ Optional.empty());
+    return new ObservedPod(
+        name,
+        RenderedManifests.NOT_CREATED_YET,
+        ResourceVersion.ZERO,
+        /* rack= */ 0,
+        /* terminating= */ false,
+        /* forceDeleted= */ false,
+        ObservedPod.Revision.NONE,
+        ObservedPod.Network.NONE,
+        containers,
+        ObservedPod.Readiness.READY_WITHOUT_GATE,
+        /* volumes= */ Optional.empty(),
+        /* refill= */ Optional.empty(),
+        /* migrationHold= */ Optional.empty(),
+        /* creationTime= */ Optional.empty());
   }
 
   private static ObservedCluster without(ObservedCluster cluster, ObjectRef target) {

@@ -60,7 +60,30 @@ final class WorkQueue<K extends Comparable<K>> {
    */
   private record Entry(
       Optional<Instant> due, boolean running, boolean dirty, boolean triggered, Instant started) {
-    static final Entry NEW = new Entry(Optional.empty(), false, false, false, Instant.MIN);
+    static final Entry NEW =
+        new Entry(
+            /* due= */ Optional.empty(),
+            /* running= */ false,
+            /* dirty= */ false,
+            /* triggered= */ false,
+            Instant.MIN);
+
+    Entry changed() {
+      return new Entry(due, running, /* dirty= */ true, triggered, started);
+    }
+
+    Entry startedAt(Instant now) {
+      return new Entry(
+          /* due= */ Optional.empty(),
+          /* running= */ true,
+          /* dirty= */ false,
+          /* triggered= */ dirty,
+          now);
+    }
+
+    Entry finished(Requeue requeue) {
+      return new Entry(requeue.at(), /* running= */ false, dirty, triggered, started);
+    }
 
     Entry dueAt(Instant time) {
       boolean sooner = due.filter(now -> !now.isAfter(time)).isPresent();
@@ -76,8 +99,7 @@ final class WorkQueue<K extends Comparable<K>> {
   /** Enqueues a resource that has changed. */
   void changed(K key, Instant now) {
     adjustForClock(now);
-    Entry entry = entries.getOrDefault(key, Entry.NEW);
-    Entry dirty = new Entry(entry.due(), entry.running(), true, entry.triggered(), entry.started());
+    Entry dirty = entries.getOrDefault(key, Entry.NEW).changed();
     put(key, dirty.running() ? dirty : dirty.dueAt(afterChange(dirty, now)));
   }
 
@@ -93,11 +115,7 @@ final class WorkQueue<K extends Comparable<K>> {
   Optional<K> take(Instant now) {
     adjustForClock(now);
     Optional<K> next = first().filter(dueTime -> !dueTime.at().isAfter(now)).map(DueTime::key);
-    next.ifPresent(
-        key -> {
-          boolean triggered = entries.getOrDefault(key, Entry.NEW).dirty();
-          put(key, new Entry(Optional.empty(), true, false, triggered, now));
-        });
+    next.ifPresent(key -> put(key, entries.getOrDefault(key, Entry.NEW).startedAt(now)));
     return next;
   }
 
@@ -108,7 +126,7 @@ final class WorkQueue<K extends Comparable<K>> {
     if (entry == null || !entry.running()) {
       return;
     }
-    Entry idle = new Entry(requeue.at(), false, entry.dirty(), entry.triggered(), entry.started());
+    Entry idle = entry.finished(requeue);
     put(key, entry.dirty() ? idle.dueAt(afterChange(idle, now)) : idle);
   }
 

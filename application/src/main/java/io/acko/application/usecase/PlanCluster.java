@@ -97,17 +97,24 @@ public final class PlanCluster {
     ObservedCluster nothing = RenderedManifests.withoutObjects(created);
     RenderedManifests after = RenderedManifests.of(planner, created, now);
     ReconcileDecision next = planner.plan(nothing, now);
+    var pods =
+        new PodImpactAnalyzer(
+            nothing,
+            created.spec(),
+            /* before= */ after,
+            after,
+            /* configuration= */ List.of(),
+            /* operation= */ Optional.empty());
     return new ChangePreview(
         key,
-        Optional.empty(),
+        /* observed= */ Optional.empty(),
         created.spec(),
         next,
-        Optional.empty(),
+        /* then= */ Optional.empty(),
         after.rejection(),
-        List.of(),
-        new PodImpactAnalyzer(nothing, created.spec(), after, after, List.of(), Optional.empty())
-            .all(),
-        List.of(),
+        /* configuration= */ List.of(),
+        pods.all(),
+        /* risks= */ List.of(),
         RolloutForecaster.withoutSteps(next));
   }
 

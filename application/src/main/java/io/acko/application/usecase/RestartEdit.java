@@ -131,7 +131,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         .put("kind", OperationKind.POD_RESTART.text())
         .put("id", id)
         .putUnlessEmpty("podList", JsonArray.ofTexts(pods))
-        .put("refill", Optional.of(JsonValue.of(true)).filter(_ -> refill))
+        .put("refill", refill ? Optional.of(JsonValue.of(true)) : Optional.empty())
         .build();
   }
 

@@ -105,7 +105,10 @@ public record AdmissionRequest(
 
   /** Returns the expression that must be parsed before a schedule is validated. */
   public Optional<String> cronExpression() {
-    return after.text("spec", "schedule").filter(_ -> kind == ValidatedResourceKind.SCHEDULE);
+    if (kind != ValidatedResourceKind.SCHEDULE) {
+      return Optional.empty();
+    }
+    return after.text("spec", "schedule");
   }
 
   public AdmissionRequest withCronError(Optional<String> error) {

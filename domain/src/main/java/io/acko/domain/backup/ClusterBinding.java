@@ -43,10 +43,14 @@ final class ClusterBinding {
   /** Returns the write that must follow the status and precede a Job, if it is still needed. */
   static Optional<BackupWrite> write(BackupObservation observed) {
     String uid = clusterUid(observed);
-    return BackupPlanner.transferStatus(observed.resource())
-        .filter(status -> status.phase() != BackupPhase.COMPLETED)
-        .filter(_ -> !uid.equals(observed.resource().metadata().annotations().get(ANNOTATION)))
-        .map(_ -> new BackupWrite.Annotate(ANNOTATION, uid));
+    Optional<BackupStatus> status = BackupPlanner.transferStatus(observed.resource());
+    if (status.isEmpty() || status.get().phase() == BackupPhase.COMPLETED) {
+      return Optional.empty();
+    }
+    if (uid.equals(observed.resource().metadata().annotations().get(ANNOTATION))) {
+      return Optional.empty();
+    }
+    return Optional.of(new BackupWrite.Annotate(ANNOTATION, uid));
   }
 
   private static String clusterUid(BackupObservation observed) {

@@ -63,7 +63,7 @@ record JobProgress(
         attempts,
         status.clusterUid(),
         status.startTime(),
-        Optional.of(observed.statusTime()).filter(_ -> state == State.SUCCEEDED),
+        state == State.SUCCEEDED ? Optional.of(observed.statusTime()) : Optional.empty(),
         status.backup(),
         reason.equals(BackupReason.WAITING_FOR_JOB.text()));
   }

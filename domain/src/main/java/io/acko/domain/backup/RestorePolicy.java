@@ -365,10 +365,12 @@ record RestorePolicy(
 
   private static Optional<Source> source(RestoreSpec spec, BackupResource.Backup backup) {
     Optional<BackupId> id = backup.status().backup().map(BackupSummary::id);
+    if (id.isEmpty()) {
+      return Optional.empty();
+    }
     return backup
         .spec()
         .destination()
-        .filter(_ -> id.isPresent())
         .map(destination -> new Source(destination, id, spec.jobFor(backup.spec())));
   }
 

@@ -78,7 +78,7 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
             "any",
             new Reading.Unknown<>("not reported"),
             Map.of(name, storage),
-            new NodeMemory(0, 0, 0),
+            new NodeMemory(/* systemBytes= */ 0, /* otherBytes= */ 0, /* podLimitBytes= */ 0),
             /* starts= */ true);
     return new NodeForecast(node, Map.of(name, share)).usages().stream().filter(Usage::evicts);
   }

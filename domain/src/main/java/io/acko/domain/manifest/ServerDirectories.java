@@ -48,18 +48,20 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
                     .map(volume -> volume.mount() + "/" + MetadataStorage.PVC_DIRECTORY)
                     .stream())
             .flatMap(paths -> paths)
-            .filter(
-                path ->
-                    storage
-                        .volumeContaining(path)
-                        .filter(volume -> volume.isWritable() && !volume.mount().equals(path))
-                        .isPresent())
+            .filter(this::isInsideWritableVolume)
             .distinct()
             .toList();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+
     Stream<String> script = Stream.of("bash", "-c", SCRIPT, setting("service", "user").orElse(""));
-    return missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Stream.concat(script, missing.stream()).toList());
+    return Optional.of(Stream.concat(script, missing.stream()).toList());
+  }
+
+  private boolean isInsideWritableVolume(String path) {
+    Optional<Volume> volume = storage.volumeContaining(path);
+    return volume.isPresent() && volume.get().isWritable() && !volume.get().mount().equals(path);
   }
 
   /** Returns the server's mounts for the directories that are on none of the user's volumes. */

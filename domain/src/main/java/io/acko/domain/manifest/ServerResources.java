@@ -19,8 +19,9 @@ final class ServerResources {
   static JsonObject of(ObjectNames names, PodSettings pod, ConfFile conf) {
     JsonObject defaults =
         JsonObject.build()
-            .putText("cpu", Optional.of(CPU).filter(_ -> !pod.requests("cpu")))
-            .putText("memory", Optional.of(memory(conf)).filter(_ -> !pod.requests("memory")))
+            .putText("cpu", pod.requests("cpu") ? Optional.empty() : Optional.of(CPU))
+            .putText(
+                "memory", pod.requests("memory") ? Optional.empty() : Optional.of(memory(conf)))
             .build();
     return names.defaults().protectsPods() && !defaults.isEmpty()
         ? pod.serverResources().overlaidBy(JsonObject.of("requests", defaults))

@@ -41,17 +41,29 @@ public final class DefaultClusterName {
   /** Returns the default of an observed cluster. */
   public static String of(ObservedCluster observed) {
     ClusterKey key = observed.resource().key();
+    return isUnique(observed, key) ? unique(key) : key.name();
+  }
+
+  private static boolean isUnique(ObservedCluster observed, ClusterKey key) {
     ClusterStatus status = observed.status();
     List<String> reported =
         status.pods().values().stream().flatMap(pod -> pod.clusterName().stream()).toList();
+    if (reported.contains(unique(key))) {
+      return true;
+    }
+
+    Optional<Boolean> annotated =
+        isAnnotated(observed, Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP));
+    if (annotated.isPresent()) {
+      return annotated.get();
+    }
+    if (reported.contains(key.name())) {
+      return false;
+    }
+
     // PVCs count last, because they may be left over from a former cluster.
-    boolean isUnique =
-        reported.contains(unique(key))
-            || isAnnotated(observed, Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP))
-                .or(() -> Optional.of(false).filter(_ -> reported.contains(key.name())))
-                .or(() -> isAnnotated(observed, Set.of(ObjectKind.PERSISTENT_VOLUME_CLAIM)))
-                .orElseGet(() -> status.appliedSpec().isEmpty());
-    return isUnique ? unique(key) : key.name();
+    return isAnnotated(observed, Set.of(ObjectKind.PERSISTENT_VOLUME_CLAIM))
+        .orElseGet(() -> status.appliedSpec().isEmpty());
   }
 
   /**

@@ -34,14 +34,14 @@ public record ObservedCluster(
             objects,
             pods,
             seenUpTo,
-            Set.of(),
-            Collections.emptySortedMap(),
+            /* unserved= */ Set.of(),
+            /* hosts= */ Collections.emptySortedMap(),
             UnwatchedResources.NOT_QUERIED,
             ObservedPreflight.NONE,
             /* openShift= */ false,
-            List.of(),
-            Optional.empty(),
-            Set.of()),
+            /* backups= */ List.of(),
+            /* operatorNamespace= */ Optional.empty(),
+            /* evictedPods= */ Set.of()),
         AerospikeState.NOT_QUERIED);
   }
 

@@ -59,6 +59,18 @@ public record ObservedPod(
       String blockedNodes,
       String customMetadata,
       List<Mount> serverMounts) {
+    /** The revision of a pod that has none of the labels, annotations and mounts. */
+    public static final Revision NONE =
+        new Revision(
+            /* name= */ Optional.empty(),
+            /* image= */ "",
+            /* configHash= */ "",
+            /* podSpecHash= */ "",
+            /* templateHash= */ "",
+            /* blockedNodes= */ "",
+            /* customMetadata= */ "",
+            /* serverMounts= */ List.of());
+
     public Revision {
       serverMounts = List.copyOf(serverMounts);
     }
@@ -87,7 +99,18 @@ public record ObservedPod(
       int servicePort,
       Optional<Integer> adminPort,
       boolean needsAdvertisedAddresses,
-      Optional<String> advertisedAddresses) {}
+      Optional<String> advertisedAddresses) {
+    /** No node, address or port. */
+    public static final Network NONE =
+        new Network(
+            /* nodeName= */ Optional.empty(),
+            /* podIp= */ Optional.empty(),
+            /* hostIp= */ Optional.empty(),
+            /* servicePort= */ 0,
+            /* adminPort= */ Optional.empty(),
+            /* needsAdvertisedAddresses= */ false,
+            /* advertisedAddresses= */ Optional.empty());
+  }
 
   /**
    * The state of the pod's containers.
@@ -120,7 +143,17 @@ public record ObservedPod(
       boolean hasGate,
       boolean gateSatisfied,
       boolean gateOpen,
-      boolean evicted) {}
+      boolean evicted) {
+    /** The conditions of a ready pod that does not have the operator's readiness gate. */
+    public static final Readiness READY_WITHOUT_GATE =
+        new Readiness(
+            /* ready= */ true,
+            /* notReadySince= */ Optional.empty(),
+            /* hasGate= */ false,
+            /* gateSatisfied= */ false,
+            /* gateOpen= */ false,
+            /* evicted= */ false);
+  }
 
   /** Parses the seconds of a migration hold. Like the pod, it takes other text for no hold. */
   public static Duration parseHold(String seconds) {

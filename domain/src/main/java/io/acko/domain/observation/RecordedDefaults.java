@@ -14,12 +14,17 @@ public final class RecordedDefaults {
   public static ClusterDefaults of(ObservedCluster observed) {
     String name = DefaultClusterName.of(observed);
     // PVCs count last, because they may be left over from a former cluster.
-    return version(observed, ObjectKind.STATEFUL_SET)
-        .or(() -> version(observed, ObjectKind.CONFIG_MAP))
-        .or(() -> version(observed, ObjectKind.PERSISTENT_VOLUME_CLAIM))
-        .or(() -> Optional.of(0).filter(_ -> observed.status().appliedSpec().isPresent()))
-        .map(version -> new ClusterDefaults(name, version))
-        .orElseGet(() -> ClusterDefaults.latest(name));
+    Optional<Integer> recorded =
+        version(observed, ObjectKind.STATEFUL_SET)
+            .or(() -> version(observed, ObjectKind.CONFIG_MAP))
+            .or(() -> version(observed, ObjectKind.PERSISTENT_VOLUME_CLAIM));
+    if (recorded.isPresent()) {
+      return new ClusterDefaults(name, recorded.get());
+    }
+    if (observed.status().appliedSpec().isPresent()) {
+      return new ClusterDefaults(name, /* version= */ 0);
+    }
+    return ClusterDefaults.latest(name);
   }
 
   /** Returns the annotations that record the defaults; none for those of ACKO. */

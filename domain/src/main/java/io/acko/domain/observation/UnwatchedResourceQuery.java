@@ -35,7 +35,12 @@ public record UnwatchedResourceQuery(
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
       new UnwatchedResourceQuery(
-          new TreeSet<>(), false, new TreeSet<>(), List.of(), false, new TreeSet<>());
+          /* objects= */ new TreeSet<>(),
+          /* listNodes= */ false,
+          /* volumes= */ new TreeSet<>(),
+          /* eventsOf= */ List.of(),
+          /* nodeAddresses= */ false,
+          /* healthOf= */ new TreeSet<>());
 
   public UnwatchedResourceQuery {
     objects = Collections.unmodifiableSortedSet(new TreeSet<>(objects));
@@ -72,7 +77,12 @@ public record UnwatchedResourceQuery(
     }
     if (resource.deleting() || resource.spec().paused()) {
       return new UnwatchedResourceQuery(
-          new TreeSet<>(), !volumes.isEmpty(), volumes, List.of(), needsZones(cluster), nodes);
+          /* objects= */ new TreeSet<>(),
+          !volumes.isEmpty(),
+          volumes,
+          /* eventsOf= */ List.of(),
+          needsZones(cluster),
+          nodes);
     }
     List<ObservedPod> moving =
         cluster.pods().stream()

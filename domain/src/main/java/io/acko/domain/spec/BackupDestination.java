@@ -79,7 +79,7 @@ public sealed interface BackupDestination {
                 destination.optionalMap("pvc").map(BackupDestination::readPvc))
             .flatMap(Optional::stream)
             .toList();
-    return stores.stream().findAny().filter(_ -> stores.size() == 1);
+    return stores.size() == 1 ? Optional.of(stores.getFirst()) : Optional.empty();
   }
 
   private static BackupDestination readS3(JsonObject s3) {

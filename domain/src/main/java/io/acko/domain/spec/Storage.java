@@ -21,7 +21,12 @@ public record Storage(
     List<String> localClasses) {
 
   /** No volumes. */
-  public static final Storage NONE = new Storage(List.of(), 1, List.of(), List.of());
+  public static final Storage NONE =
+      new Storage(
+          /* volumes= */ List.of(),
+          /* cleanupThreads= */ 1,
+          /* classesDeletedOnRestart= */ List.of(),
+          /* localClasses= */ List.of());
 
   public Storage {
     volumes = List.copyOf(volumes);

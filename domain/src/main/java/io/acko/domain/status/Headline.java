@@ -156,10 +156,12 @@ public record Headline(State state, List<Problem> shown, String message, String 
 
   /** The message has no time, because that changes until the status is stored. */
   private static String lossTime(Problem problem, ClusterStatus status) {
+    if (!problem.is(Category.DATA_LOSS)) {
+      return "";
+    }
     return status
         .operatorState()
         .possibleDataLoss()
-        .filter(_ -> problem.is(Category.DATA_LOSS))
         .map(loss -> " (seen at " + loss.time().truncatedTo(ChronoUnit.SECONDS) + ")")
         .orElse("");
   }

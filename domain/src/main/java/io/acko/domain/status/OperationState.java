@@ -45,7 +45,13 @@ public record OperationState(
   /** Returns the state of an operation that has just started. */
   public static OperationState started(String id, OperationKind kind) {
     return new OperationState(
-        id, kind, Stage.IN_PROGRESS, new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), "");
+        id,
+        kind,
+        Stage.IN_PROGRESS,
+        /* pendingPods= */ new TreeMap<>(),
+        /* completed= */ new TreeSet<>(),
+        /* failed= */ new TreeSet<>(),
+        /* message= */ "");
   }
 
   public boolean isInProgress() {

@@ -48,19 +48,19 @@ public record FieldCheck(
   /** Reports a required scalar that is absent, is empty or matches. */
   public static FieldCheck ifMissingOr(Predicate<String> matches) {
     return of(
-        field ->
-            field.isPresent()
-                ? Stream.of(field)
-                    .filter(_ -> field.text().map(matches::test).orElse(true))
-                    .map(SpecField::invalid)
-                : Stream.of(field.missing("")));
+        field -> {
+          if (!field.isPresent()) {
+            return Stream.of(field.missing(""));
+          }
+          boolean isInvalid = field.text().map(matches::test).orElse(true);
+          return isInvalid ? Stream.of(field.invalid()) : Stream.empty();
+        });
   }
 
   /** Reports a required list that is absent or empty. */
   public static FieldCheck ifEmptyList() {
     return of(
-        field ->
-            Stream.of(field).filter(_ -> field.value().asList().isEmpty()).map(SpecField::missing));
+        field -> field.value().asList().isEmpty() ? Stream.of(field.missing()) : Stream.empty());
   }
 
   /** Reports a non-empty scalar that is not one of the allowed values. */

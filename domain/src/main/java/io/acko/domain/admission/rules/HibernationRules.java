@@ -94,8 +94,10 @@ final class HibernationRules {
   /** A cluster without persistent records resumes empty, which the user must accept anyway. */
   private static Stream<RuleMatch> lostMetadata(ValidationInput input) {
     ClusterSpec spec = input.cluster();
+    if (!spec.lifecycle().isHibernated() || spec.skipWorkDirValidate()) {
+      return Stream.empty();
+    }
     return spec.racks().stream()
-        .filter(_ -> spec.lifecycle().isHibernated() && !spec.skipWorkDirValidate())
         .filter(
             rack ->
                 NamespaceStorage.of(spec, rack, input.names()).stream()

@@ -140,8 +140,10 @@ final class MonitoringRules {
 
   private static Stream<RuleMatch> taken(ValidationInput input) {
     MonitoringSettings monitoring = input.cluster().monitoring();
+    if (!monitoring.isEnabled()) {
+      return Stream.empty();
+    }
     return RackStorageLayout.of(input)
-        .filter(_ -> monitoring.isEnabled())
         .flatMap(layout -> listener(layout, monitoring.port()).stream())
         .distinct()
         .map(

@@ -28,12 +28,11 @@ final class PodCountChecks {
 
   /** Parses the field strictly: Kubernetes rejects a quoted number without a percent sign. */
   static Optional<IntOrPercent> valid(SpecField field, int min) {
-    return Optional.of(field.value())
-        .filter(
-            value ->
-                value instanceof JsonNumber
-                    || PERCENTAGE.matcher(field.text().orElse("")).matches())
-        .flatMap(value -> IntOrPercent.read(Optional.of(value)))
+    if (!(field.value() instanceof JsonNumber)
+        && !PERCENTAGE.matcher(field.text().orElse("")).matches()) {
+      return Optional.empty();
+    }
+    return IntOrPercent.read(Optional.of(field.value()))
         .filter(share -> share.number() >= min && (!share.percent() || share.number() <= 100));
   }
 

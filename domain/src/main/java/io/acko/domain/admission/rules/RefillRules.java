@@ -76,7 +76,10 @@ final class RefillRules {
 
   private static Stream<String> withoutSpareNode(ValidationInput input) {
     ClusterSpec spec = input.cluster();
-    return DeletedRecords.withoutSpareNode(spec, input.names()).filter(_ -> spec.size() > 1);
+    if (spec.size() <= 1) {
+      return Stream.empty();
+    }
+    return DeletedRecords.withoutSpareNode(spec, input.names());
   }
 
   /**
@@ -84,10 +87,9 @@ final class RefillRules {
    * replicas again.
    */
   private static boolean changesOperation(ValidationInput input) {
-    return input
-        .before()
-        .filter(before -> !before.cluster().operation().equals(input.cluster().operation()))
-        .isPresent();
+    Optional<ValidationInput> before = input.before();
+    return before.isPresent()
+        && !before.get().cluster().operation().equals(input.cluster().operation());
   }
 
   private static Stream<String> unreplicated(ValidationInput input) {
@@ -100,9 +102,11 @@ final class RefillRules {
     ClusterSpec spec = input.cluster();
     int others =
         ServerConfig.ofRacks(spec).mapToInt(ServerConfig::minClusterSize).reduce(1, Math::max);
-    return input.size().stream()
-        .filter(size -> size <= others && refilled(input).findAny().isPresent())
-        .map(size -> field.invalid(size, others + 1L));
+    Optional<Integer> size = input.size();
+    if (size.isEmpty() || size.get() > others || refilled(input).findAny().isEmpty()) {
+      return Stream.empty();
+    }
+    return Stream.of(field.invalid(size.get(), others + 1L));
   }
 
   private static Stream<String> refilled(ValidationInput input) {

@@ -39,7 +39,12 @@ final class ConfigStanzaReader {
   }
 
   ParsedConfigSection read(JsonObject document) {
-    return new ParsedConfigSection("", "", List.of(), "", inside(ConfigLocation.TOP, document));
+    return new ParsedConfigSection(
+        /* context= */ "",
+        /* name= */ "",
+        /* label= */ List.of(),
+        /* path= */ "",
+        inside(ConfigLocation.TOP, document));
   }
 
   private List<ConfigElement> inside(ConfigLocation location, JsonObject map) {

@@ -40,7 +40,11 @@ public final class JobResults {
                 .max(Instant::compareTo)
                 .filter(since -> now.isAfter(since.plus(START_TIMEOUT)))
                 .isPresent();
-    return ended(job, pods).or(() -> stalled ? Optional.of(notStarted(pods)) : Optional.empty());
+    Optional<JobResult> result = ended(job, pods);
+    if (result.isEmpty() && stalled) {
+      return Optional.of(notStarted(pods));
+    }
+    return result;
   }
 
   private static JobResult notStarted(List<JsonObject> pods) {
@@ -77,15 +81,16 @@ public final class JobResults {
                   + job.text("spec", "activeDeadlineSeconds").orElse("")
                   + " s (spec.job.activeDeadlineSeconds)"));
     }
-    return pods.stream()
-        .flatMap(pod -> failure(pod).stream())
-        .findFirst()
-        .or(
-            () ->
-                failed
-                    .or(() -> condition(job, "Complete"))
-                    .filter(_ -> pods.isEmpty())
-                    .map(_ -> failed(FailureReason.JOB_FAILED, "The Job's pod was deleted")));
+    Optional<JobResult> failure = pods.stream().flatMap(pod -> failure(pod).stream()).findFirst();
+    if (failure.isPresent()) {
+      return failure;
+    }
+
+    boolean hasEnded = failed.isPresent() || condition(job, "Complete").isPresent();
+    if (hasEnded && pods.isEmpty()) {
+      return Optional.of(failed(FailureReason.JOB_FAILED, "The Job's pod was deleted"));
+    }
+    return Optional.empty();
   }
 
   /** Returns whether a pod has failed or is stuck before the container that restores records. */
@@ -94,10 +99,7 @@ public final class JobResults {
         containers(pod).filter(container -> container.has("name", JobManifest.RESTORE_CONTAINER));
     return Stream.concat(restoring, pod.map("status").list("containerStatuses").maps().stream())
             .allMatch(container -> container.at("state", "waiting").isPresent())
-        && (problem(pod).isPresent()
-            || containers(pod)
-                .flatMap(container -> container.text("state", "terminated", "exitCode").stream())
-                .anyMatch(code -> !code.equals("0")));
+        && (problem(pod).isPresent() || containers(pod).anyMatch(JobResults::hasFailed));
   }
 
   /** Returns whether any container of a pod runs or has run. */
@@ -146,35 +148,40 @@ public final class JobResults {
   }
 
   private static Optional<JobResult> success(JsonObject pod) {
-    return pod.map("status").list("containerStatuses").maps().stream()
-        .filter(container -> text(container, "state", "terminated", "exitCode").equals("0"))
-        .map(container -> text(container, "state", "terminated", "message"))
-        // An injected sidecar has no result.
-        .filter(message -> !message.isEmpty())
-        .findFirst()
-        .or(() -> Optional.of("").filter(_ -> text(pod, "status", "phase").equals("Succeeded")))
-        .map(JobResults::parse);
+    Optional<String> report =
+        pod.map("status").list("containerStatuses").maps().stream()
+            .filter(container -> text(container, "state", "terminated", "exitCode").equals("0"))
+            .map(container -> text(container, "state", "terminated", "message"))
+            // An injected sidecar has no result.
+            .filter(message -> !message.isEmpty())
+            .findFirst();
+    if (report.isPresent()) {
+      return Optional.of(parse(report.get()));
+    }
+    if (text(pod, "status", "phase").equals("Succeeded")) {
+      return Optional.of(parse(""));
+    }
+    return Optional.empty();
   }
 
   private static Optional<JobResult> failure(JsonObject pod) {
-    return containers(pod)
-        .filter(
-            container ->
-                container
-                    .text("state", "terminated", "exitCode")
-                    .filter(code -> !code.equals("0"))
-                    .isPresent())
-        .map(JobResults::containerFailure)
-        .findFirst()
-        .or(
-            () ->
-                Optional.of(pod.map("status"))
-                    .filter(status -> text(status, "phase").equals("Failed"))
-                    .map(
-                        status ->
-                            PodProblem.ofPod(
-                                status.text("reason").orElse("Failed"), text(status, "message")))
-                    .map(problem -> failed(FailureReason.JOB_FAILED, problem.text())));
+    Optional<JsonObject> container = containers(pod).filter(JobResults::hasFailed).findFirst();
+    if (container.isPresent()) {
+      return Optional.of(containerFailure(container.get()));
+    }
+
+    JsonObject status = pod.map("status");
+    if (!text(status, "phase").equals("Failed")) {
+      return Optional.empty();
+    }
+    PodProblem problem =
+        PodProblem.ofPod(status.text("reason").orElse("Failed"), text(status, "message"));
+    return Optional.of(failed(FailureReason.JOB_FAILED, problem.text()));
+  }
+
+  private static boolean hasFailed(JsonObject container) {
+    Optional<String> exitCode = container.text("state", "terminated", "exitCode");
+    return exitCode.isPresent() && !exitCode.get().equals("0");
   }
 
   private static JobResult containerFailure(JsonObject container) {

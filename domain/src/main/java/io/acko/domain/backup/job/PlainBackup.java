@@ -59,6 +59,13 @@ record PlainBackup(List<Files> namespaces) {
         namespaces.stream()
             .map(files -> new BackupSummary.Namespace(files.namespace(), 0, 0))
             .toList();
-    return new BackupSummary(BackupId.PLAIN, "", "", 0, 0, unmeasured, List.of(WARNING));
+    return new BackupSummary(
+        BackupId.PLAIN,
+        /* location= */ "",
+        /* serverVersion= */ "",
+        /* records= */ 0,
+        /* sizeBytes= */ 0,
+        unmeasured,
+        List.of(WARNING));
   }
 }

@@ -45,9 +45,10 @@ public record EvictionChecks(SafetyContext context) {
 
   /** Returns why no member of a stable cluster may be evicted, and what the user can do. */
   public Optional<String> refusal() {
-    return DisruptionGuard.stableKey(context)
-        .filter(_ -> !context.spec().disruptionBudgetDisabled())
-        .flatMap(_ -> risk(1))
+    if (DisruptionGuard.stableKey(context).isEmpty() || context.spec().disruptionBudgetDisabled()) {
+      return Optional.empty();
+    }
+    return risk(1)
         // The same reconcile annotates the pods.
         .filter(risk -> risk.check() != SafetyCheck.HOLD_PREPARED)
         .map(

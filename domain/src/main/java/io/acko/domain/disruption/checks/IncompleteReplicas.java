@@ -48,13 +48,17 @@ public final class IncompleteReplicas {
     List<String> failures = new ArrayList<>();
     for (String name : NamespaceFacts.names(context)) {
       Optional<String> evidence = evidence(context, name);
-      Optional<String> remedy = evidence.flatMap(_ -> remedy(context, name));
+      if (evidence.isEmpty()) {
+        continue;
+      }
+
+      Optional<String> remedy = remedy(context, name);
       if (remedy.isPresent()) {
         String targets = String.join(", ", context.targets());
         String hint = context.dataLossOverride().hint(List.of(name));
         failures.add(
             "namespace %s %s, so some writes may be only on %s, which would not keep them; %s or, %s"
-                .formatted(name, evidence.orElseThrow(), targets, remedy.get(), hint));
+                .formatted(name, evidence.get(), targets, remedy.get(), hint));
       }
     }
     return failures;
@@ -69,29 +73,35 @@ public final class IncompleteReplicas {
   private static Optional<String> remedy(SafetyContext context, String name) {
     // No restart with kept data can complete these replicas, so only missing records count.
     if (!context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name)) {
-      return Optional.of("write the records of that time again")
-          .filter(_ -> missingRecords(context, name) > 0);
+      return missingRecords(context, name) > 0
+          ? Optional.of("write the records of that time again")
+          : Optional.empty();
     }
     // The restart that adds room to a full namespace does not wait. It skips the refill instead.
     boolean full =
         context.members().stream().anyMatch(has(context, name, ObservedNamespace::isFull));
+    if (full
+        || !RefillRequest.namespaces(context).contains(name)
+        || !PlannedRefills.mayEmpty(context, name)) {
+      return Optional.empty();
+    }
+
     // Deleted records that a crashed node has loaded are only on that node, so they also make the
     // counts differ.
     boolean countsOnly =
         wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
     return Optional.of(
-            (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
-                + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,")
-        .filter(
-            _ ->
-                !full
-                    && RefillRequest.namespaces(context).contains(name)
-                    && PlannedRefills.mayEmpty(context, name));
+        (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
+            + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,");
   }
 
   /** Returns why a node other than the targets may lack writes; it follows the namespace's name. */
   static Optional<String> evidence(SafetyContext context, String name) {
-    return missingWrites(context, name).filter(_ -> !context.dataLossOverride().covers(name));
+    Optional<String> evidence = missingWrites(context, name);
+    if (evidence.isEmpty() || context.dataLossOverride().covers(name)) {
+      return Optional.empty();
+    }
+    return evidence;
   }
 
   private static Optional<String> missingWrites(SafetyContext context, String name) {
@@ -115,8 +125,10 @@ public final class IncompleteReplicas {
                 has(context, name, one -> one.storage().hasAtMostWritableBlocks(1))
                     .or(listed::contains))
             .toList();
-    return Optional.of("ran out of free blocks on " + String.join(", ", others))
-        .filter(_ -> !others.isEmpty());
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of("ran out of free blocks on " + String.join(", ", others));
   }
 
   /**
@@ -146,6 +158,9 @@ public final class IncompleteReplicas {
     boolean counted =
         context.nodes().size() == context.members().size()
             && MembershipChecks.migrations(context).isEmpty();
+    if (!counted) {
+      return 0;
+    }
     return NamespaceFacts.values(
             context,
             name,
@@ -153,7 +168,6 @@ public final class IncompleteReplicas {
                 one.masterObjects()
                     .flatMap(masters -> one.replicationFactor().map(factor -> masters * factor))
                     .flatMap(expected -> one.objects().map(stored -> expected - stored)))
-        .filter(_ -> counted)
         .reduce(0L, Long::sum);
   }
 

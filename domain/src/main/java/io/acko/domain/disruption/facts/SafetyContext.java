@@ -59,9 +59,9 @@ public record SafetyContext(
             PodRevisionComparison.of(observed),
             pods,
             Effect.NONE,
-            Set.of(),
-            List.of(),
-            List.of())
+            /* ignored= */ Set.of(),
+            /* members= */ List.of(),
+            /* nodes= */ List.of())
         .with(Effect.NONE);
   }
 

@@ -99,13 +99,16 @@ public final class DataLossDetector {
   public static long replicasOn(
       List<String> pods, StableClusterSnapshot stable, ObservedCluster observed) {
     ClusterResource resource = observed.resource();
-    return stable.storage().acrossRacks()
+    boolean acrossRacks =
+        stable.storage().acrossRacks()
             && resource
                 .appliedSpec()
                 .map(DataLossDetector::layout)
-                .equals(Optional.of(layout(resource.spec())))
-        ? pods.stream().map(RackTopology.of(observed)::rackOf).distinct().count()
-        : pods.size();
+                .equals(Optional.of(layout(resource.spec())));
+    if (!acrossRacks) {
+      return pods.size();
+    }
+    return pods.stream().map(RackTopology.of(observed)::rackOf).distinct().count();
   }
 
   /** Returns the parts of a spec whose change moves replicas. */
@@ -123,16 +126,15 @@ public final class DataLossDetector {
     PersistedOperatorState stored = context.operatorState();
     Optional<PossibleDataLoss> reported =
         stored.possibleDataLoss().filter(loss -> !hasVolumeReturned(context, loss));
-    return stored
-        .disruption()
-        .lastStable()
-        .flatMap(stable -> detect(context, stable, updated))
-        .filter(
-            loss ->
-                reported
-                    .filter(known -> includes(known, loss) && !isAccepted(context, known))
-                    .isEmpty())
-        .or(() -> reported)
+    Optional<PossibleDataLoss> detected =
+        stored.disruption().lastStable().flatMap(stable -> detect(context, stable, updated));
+    boolean isNew =
+        detected.isPresent()
+            && (reported.isEmpty()
+                || !includes(reported.get(), detected.get())
+                || isAccepted(context, reported.get()));
+    Optional<PossibleDataLoss> latest = isNew ? detected : reported;
+    return latest
         .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
         .filter(loss -> !updated.lostNodes().isEmpty() || !isAccepted(context, loss));
   }
@@ -207,8 +209,11 @@ public final class DataLossDetector {
                 known -> stable.since().isBefore(known) || !stable.since().isBefore(context.now()))
             .orElse(context.now());
     Optional<PossibleDataLoss> records =
-        Optional.of(new PossibleDataLoss(namespaces, List.copyOf(pods), time, false))
-            .filter(_ -> !namespaces.isEmpty());
+        namespaces.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new PossibleDataLoss(
+                    namespaces, List.copyOf(pods), time, /* onlyRecentWrites= */ false));
     // An accepted loss, such as that of a cache, must not hide one in the other namespace.
     return namespaces.stream().allMatch(namespace -> context.dataLossOverride().covers(namespace))
         ? unflushedWrites(context, stable, stopped, time).or(() -> records)
@@ -235,8 +240,11 @@ public final class DataLossDetector {
             .map(Map.Entry::getKey)
             .filter(namespace -> !context.dataLossOverride().covers(namespace))
             .toList();
-    return Optional.of(new PossibleDataLoss(namespaces, killed, time, true))
-        .filter(_ -> !namespaces.isEmpty());
+    if (namespaces.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new PossibleDataLoss(namespaces, killed, time, /* onlyRecentWrites= */ true));
   }
 
   /** A server may have stopped under the applied spec and started under the desired one. */
@@ -253,14 +261,18 @@ public final class DataLossDetector {
   private static boolean hasStopped(
       SafetyContext context, StableClusterSnapshot stable, String name) {
     Optional<String> before = Optional.ofNullable(stable.storage().containers().get(name));
-    return context
-        .pod(name)
-        .filter(pod -> pod.uid().equals(stable.pods().get(name)))
-        .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown())
-        .map(pod -> pod.containers().containerRunId())
-        .map(now -> now.isPresent() && before.isPresent() && !now.equals(before))
-        // Without a StatefulSet, pods that are still running are not observed.
-        .orElse(!context.topology().statefulSets().isEmpty());
+    Optional<ObservedPod> running =
+        context
+            .pod(name)
+            .filter(pod -> pod.uid().equals(stable.pods().get(name)))
+            .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown());
+    if (running.isEmpty()) {
+      // Without a StatefulSet, pods that are still running are not observed.
+      return !context.topology().statefulSets().isEmpty();
+    }
+
+    Optional<String> now = running.get().containers().containerRunId();
+    return now.isPresent() && before.isPresent() && !now.equals(before);
   }
 
   private static boolean hasLostPvc(
@@ -289,20 +301,23 @@ public final class DataLossDetector {
   /** A refill destroys a replica unless the other nodes have restored the replication factor. */
   private static boolean wasEmptied(
       DisruptionState state, StableClusterSnapshot stable, String pod, int replicas) {
-    return state
-        .refill()
-        // A broken pod may have been recreated before its refill.
-        .filter(
-            refill ->
-                refill.previous().equals(stable.pods().get(pod))
-                    || (refill.pod().equals(pod)
-                        && refill.isInProgress()
-                        && refill.startTime().isAfter(stable.since())))
-        .filter(refill -> !refill.plan().awaitsMigrations() || refill.peers().size() < replicas)
-        .filter(
-            refill ->
-                refill.stage() == Refill.Stage.REFILLING
-                    || refill.stage() == Refill.Stage.COMPLETED)
-        .isPresent();
+    if (state.refill().isEmpty()) {
+      return false;
+    }
+
+    Refill refill = state.refill().get();
+    // A broken pod may have been recreated before its refill.
+    boolean isOfPod =
+        refill.previous().equals(stable.pods().get(pod))
+            || (refill.pod().equals(pod)
+                && refill.isInProgress()
+                && refill.startTime().isAfter(stable.since()));
+    if (!isOfPod) {
+      return false;
+    }
+    if (refill.plan().awaitsMigrations() && refill.peers().size() >= replicas) {
+      return false;
+    }
+    return refill.stage() == Refill.Stage.REFILLING || refill.stage() == Refill.Stage.COMPLETED;
   }
 }

@@ -35,71 +35,72 @@ public final class RefillTracker {
 
   /** Must run before the last stable snapshot and the journal are updated. */
   static DisruptionState track(DisruptionState state, SafetyContext context) {
-    return state.journal().entries().reversed().stream()
-        .filter(restart -> restart.stage() != Disruption.Stage.STARTED)
-        .filter(restart -> DisruptionProgress.hasStarted(restart, context.observed()))
-        .flatMap(restart -> start(restart, state, context).stream())
-        .findFirst()
-        .filter(
-            started ->
-                state
-                    .refill()
-                    .filter(known -> known.previous().equals(started.previous()))
-                    .isEmpty())
-        .or(state::refill)
-        .map(refill -> state.withRefill(advance(refill, state, context)))
-        .orElse(state);
+    Optional<Refill> started =
+        state.journal().entries().reversed().stream()
+            .filter(restart -> restart.stage() != Disruption.Stage.STARTED)
+            .filter(restart -> DisruptionProgress.hasStarted(restart, context.observed()))
+            .flatMap(restart -> start(restart, state, context).stream())
+            .findFirst();
+    Optional<Refill> known = state.refill();
+    boolean isNew =
+        started.isPresent()
+            && (known.isEmpty() || !known.get().previous().equals(started.get().previous()));
+    Optional<Refill> latest = isNew ? started : known;
+    if (latest.isEmpty()) {
+      return state;
+    }
+    return state.withRefill(advance(latest.get(), state, context));
   }
 
   /** Ends the refill in a cluster that is stable. */
   static DisruptionState complete(DisruptionState state) {
-    return state
-        .refill()
-        .filter(Refill::isInProgress)
-        .map(
-            refill ->
-                refill.isUndecided()
-                    ? refill.abandoned("the pod was removed")
-                    : refill.withStage(Refill.Stage.COMPLETED))
-        .map(state::withRefill)
-        .orElse(state);
+    Optional<Refill> inProgress = state.refill().filter(Refill::isInProgress);
+    if (inProgress.isEmpty()) {
+      return state;
+    }
+
+    Refill refill = inProgress.get();
+    if (refill.isUndecided()) {
+      return state.withRefill(refill.abandoned("the pod was removed"));
+    }
+    return state.withRefill(refill.withStage(Refill.Stage.COMPLETED));
   }
 
   private static Optional<Refill> start(
       Disruption restart, DisruptionState state, SafetyContext context) {
-    return restart
-        .refill()
-        .filter(_ -> !restart.pods().isEmpty())
-        .map(
-            plan -> {
-              Map.Entry<String, Uid> pod = restart.pods().firstEntry();
-              SortedMap<String, Uid> peers = peers(restart, state, context);
-              Refill refill =
-                  new Refill(
-                      pod.getKey(),
-                      pod.getValue(),
-                      Optional.empty(),
-                      peers,
-                      plan,
-                      restart.startTime(),
-                      Refill.Stage.PENDING,
-                      "");
-              if (restart.stage() == Disruption.Stage.CANCELLED) {
-                return refill.abandoned("the pod was deleted after its restart was cancelled");
-              }
-              if (peers.isEmpty() && restart.type() instanceof DisruptionType.Repair) {
-                return refill.abandoned("the cluster changed while the pod was deleted");
-              }
-              if (peers.isEmpty() || plan.namespaces().isEmpty()) {
-                return refill.abandoned(
-                    "the other nodes could not hold all replicas of its records, which needs more pods"
-                        + " than replicas, each with room and complete data");
-              }
-              // Meanwhile the node may have been isolated and accepted writes that only it has.
-              return context.now().isAfter(restart.startTime().plus(StartupFiles.REFILL_TIMEOUT))
-                  ? refill.abandoned("the operator did not observe the restart in time")
-                  : refill;
-            });
+    if (restart.refill().isEmpty() || restart.pods().isEmpty()) {
+      return Optional.empty();
+    }
+
+    Map.Entry<String, Uid> pod = restart.pods().firstEntry();
+    SortedMap<String, Uid> peers = peers(restart, state, context);
+    Refill refill =
+        new Refill(
+            pod.getKey(),
+            pod.getValue(),
+            /* replacement= */ Optional.empty(),
+            peers,
+            restart.refill().get(),
+            restart.startTime(),
+            Refill.Stage.PENDING,
+            /* cause= */ "");
+    if (restart.stage() == Disruption.Stage.CANCELLED) {
+      return Optional.of(refill.abandoned("the pod was deleted after its restart was cancelled"));
+    }
+    if (peers.isEmpty() && restart.type() instanceof DisruptionType.Repair) {
+      return Optional.of(refill.abandoned("the cluster changed while the pod was deleted"));
+    }
+    if (peers.isEmpty() || refill.plan().namespaces().isEmpty()) {
+      return Optional.of(
+          refill.abandoned(
+              "the other nodes could not hold all replicas of its records, which needs more pods"
+                  + " than replicas, each with room and complete data"));
+    }
+    // Meanwhile the node may have been isolated and accepted writes that only it has.
+    if (context.now().isAfter(restart.startTime().plus(StartupFiles.REFILL_TIMEOUT))) {
+      return Optional.of(refill.abandoned("the operator did not observe the restart in time"));
+    }
+    return Optional.of(refill);
   }
 
   /** Returns the other members of the cluster that passed the checks; none if it has changed. */
@@ -152,15 +153,15 @@ public final class RefillTracker {
       return stored.abandoned("the new pod was deleted");
     }
     Refill refill = stored.replacement().equals(uid) ? stored : stored.withReplacement(uid);
-    return living
-        .flatMap(RefillTracker::whyKept)
-        .or(() -> blocker(refill, context))
-        .map(refill::abandoned)
-        .orElseGet(
-            () ->
-                living.flatMap(ObservedPod::refill).filter(ObservedRefill::isAuthorized).isPresent()
-                    ? refill.withStage(Refill.Stage.AUTHORIZED)
-                    : refill);
+    Optional<String> cause =
+        living.flatMap(RefillTracker::whyKept).or(() -> blocker(refill, context));
+    if (cause.isPresent()) {
+      return refill.abandoned(cause.get());
+    }
+
+    boolean isAuthorized =
+        living.flatMap(ObservedPod::refill).filter(ObservedRefill::isAuthorized).isPresent();
+    return isAuthorized ? refill.withStage(Refill.Stage.AUTHORIZED) : refill;
   }
 
   /** The operator replaces a pod that has not started yet if the spec changes again. */
@@ -171,10 +172,10 @@ public final class RefillTracker {
   }
 
   private static Optional<String> whyKept(ObservedPod pod) {
-    return pod.refill()
-        .map(
-            container -> container.report().map(why -> why.isBlank() ? "the pod has started" : why))
-        .orElse(Optional.of("the new pod has no init container " + ObjectNames.REFILL_CONTAINER));
+    if (pod.refill().isEmpty()) {
+      return Optional.of("the new pod has no init container " + ObjectNames.REFILL_CONTAINER);
+    }
+    return pod.refill().get().report().map(why -> why.isBlank() ? "the pod has started" : why);
   }
 
   /** A node that does not respond is no obstacle. It only delays the authorization. */
@@ -192,16 +193,13 @@ public final class RefillTracker {
     for (Map.Entry<String, Uid> peer : refill.peers().entrySet()) {
       String name = peer.getKey();
       Reading<AerospikeNodeInfo> node = context.node(name);
-      if (context
-          .pod(name)
-          .filter(pod -> pod.server() == ServerContainerState.UNKNOWN)
-          .isPresent()) {
+      Optional<ObservedPod> pod = context.pod(name);
+      if (pod.isPresent() && pod.get().server() == ServerContainerState.UNKNOWN) {
         return Optional.of("Kubernetes does not know whether " + name + " still runs");
       }
-      if (context
-              .pod(name)
-              .filter(pod -> pod.uid().equals(peer.getValue()) && pod.isServerStarted())
-              .isEmpty()
+      boolean runs =
+          pod.isPresent() && pod.get().uid().equals(peer.getValue()) && pod.get().isServerStarted();
+      if (!runs
           || (timely
               && node.flatMap(one -> one.host().uptime())
                   .map(uptime -> uptime.compareTo(elapsed) < 0)

@@ -39,18 +39,19 @@ public final class DeletionPolicy implements ReconcilePolicy {
     boolean hasFinalizer = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
       // A protected cluster gets the finalizer from the previous policy.
-      return hasFinalizer || resource.lifecycle().isProtected() || !isNeeded(context)
-          ? new PolicyResult.InSync()
-          : patch(resource, new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));
+      if (hasFinalizer || resource.lifecycle().isProtected() || !isNeeded(context)) {
+        return new PolicyResult.InSync();
+      }
+      return patch(resource, new MetadataPatch.AddFinalizer(ObjectNames.FINALIZER));
     }
     if (!hasFinalizer) {
       return new PolicyResult.InSync();
     }
-    return resource.lifecycle().isProtected()
-        ? PolicyResult.waitFor(Reason.DELETION_PROTECTED, PROTECTED)
-        : cleanup(context)
-            .orElseGet(
-                () -> patch(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
+    if (resource.lifecycle().isProtected()) {
+      return PolicyResult.waitFor(Reason.DELETION_PROTECTED, PROTECTED);
+    }
+    return cleanup(context)
+        .orElseGet(() -> patch(resource, new MetadataPatch.RemoveFinalizer(ObjectNames.FINALIZER)));
   }
 
   /**
@@ -90,12 +91,13 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .filter(pvc -> pvc.isCascadeDeleted(context.spec()))
             .filter(pvc -> isOurs(context, pvc))
             .toList();
-    return toDelete.isEmpty() || isOrphaning(context.observed())
-        ? Optional.empty()
-        : Optional.of(
-            labelPvcs(context, toDelete)
-                .or(() -> deleteStatefulSets(context))
-                .orElseGet(() -> deletePvcs(toDelete)));
+    if (toDelete.isEmpty() || isOrphaning(context.observed())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        labelPvcs(context, toDelete)
+            .or(() -> deleteStatefulSets(context))
+            .orElseGet(() -> deletePvcs(toDelete)));
   }
 
   /**
@@ -135,14 +137,16 @@ public final class DeletionPolicy implements ReconcilePolicy {
             .filter(set -> !set.terminating())
             .<WriteStep>map(set -> WriteStep.Delete.of(set, "the cluster is being deleted"))
             .toList();
-    return steps.isEmpty()
-        ? sets.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                PolicyResult.waitFor(
-                    Reason.DELETING_STATEFUL_SETS,
-                    "Waiting for the StatefulSets to be deleted before deleting their PVCs"))
-        : Optional.of(new PolicyResult.Apply(steps));
+    if (!steps.isEmpty()) {
+      return Optional.of(new PolicyResult.Apply(steps));
+    }
+    if (sets.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        PolicyResult.waitFor(
+            Reason.DELETING_STATEFUL_SETS,
+            "Waiting for the StatefulSets to be deleted before deleting their PVCs"));
   }
 
   private static PolicyResult deletePvcs(List<Pvc> toDelete) {
@@ -155,14 +159,13 @@ public final class DeletionPolicy implements ReconcilePolicy {
                     WriteStep.Delete.of(
                         pvc, "the cluster is being deleted and cascadeDelete is true"))
             .toList();
-    return steps.isEmpty()
-        ? PolicyResult.waitFor(
-            Reason.DELETING_PVCS,
-            "Waiting for PVCs to be deleted: "
-                + toDelete.stream()
-                    .map(pvc -> pvc.object().ref().name())
-                    .collect(Collectors.joining(", ")))
-        : new PolicyResult.Apply(steps);
+    if (!steps.isEmpty()) {
+      return new PolicyResult.Apply(steps);
+    }
+
+    String names =
+        toDelete.stream().map(pvc -> pvc.object().ref().name()).collect(Collectors.joining(", "));
+    return PolicyResult.waitFor(Reason.DELETING_PVCS, "Waiting for PVCs to be deleted: " + names);
   }
 
   private static PolicyResult patch(ClusterResource resource, MetadataPatch change) {

@@ -45,20 +45,23 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
     List<ObservedPod> due = new ArrayList<>();
     for (RackStatefulSet set : safety.topology().statefulSets()) {
       for (String name : set.pods().reversed()) {
-        observed
-            .pod(name)
-            .filter(pod -> !pod.terminating())
-            .filter(
-                pod ->
-                    (!safety.revisions().isCurrent(name) && !dynamic.contains(name))
-                        || (!pod.ready()
-                            && otherReason(observed, safety.operatorState(), pod).isPresent()))
-            .filter(
-                _ ->
-                    OrderedPodCreation.holdsUpLaterPod(observed, set, name)
-                        || !hasOtherPod
-                        || !safety.facts(name).isEmptySurplus())
-            .ifPresent(due::add);
+        Optional<ObservedPod> found = observed.pod(name);
+        if (found.isEmpty() || found.get().terminating()) {
+          continue;
+        }
+
+        ObservedPod pod = found.get();
+        boolean needsRestart =
+            (!safety.revisions().isCurrent(name) && !dynamic.contains(name))
+                || (!pod.ready() && otherReason(observed, safety.operatorState(), pod).isPresent());
+        if (!needsRestart) {
+          continue;
+        }
+        if (OrderedPodCreation.holdsUpLaterPod(observed, set, name)
+            || !hasOtherPod
+            || !safety.facts(name).isEmptySurplus()) {
+          due.add(pod);
+        }
       }
     }
     return new RollingRestartPlan(safety, observed, due);
@@ -72,13 +75,14 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             .operation()
             .filter(run -> run.isPending(pod.name(), pod.uid()))
             .map(run -> RestartReason.of(run.kind()));
-    return requested.isEmpty()
-            && pod.isOnAnyNodeOf(observed.spec().blockedNodes())
-            && ReschedulingEstimator.blocker(
-                    observed, pod, RackTopology.of(observed).rackOf(pod.name()))
-                .isEmpty()
-        ? Optional.of(RestartReason.NODE_BLOCKED)
-        : requested;
+    if (requested.isPresent() || !pod.isOnAnyNodeOf(observed.spec().blockedNodes())) {
+      return requested;
+    }
+
+    boolean canMove =
+        ReschedulingEstimator.blocker(observed, pod, RackTopology.of(observed).rackOf(pod.name()))
+            .isEmpty();
+    return canMove ? Optional.of(RestartReason.NODE_BLOCKED) : Optional.empty();
   }
 
   /**
@@ -181,9 +185,14 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
 
   /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */
   private int creationOrder(ObservedPod pod) {
-    return pod.ready() || !OrderedPodCreation.applies(observed)
-        ? 0
-        : safety.topology().forPod(pod.name()).map(set -> set.pods().indexOf(pod.name())).orElse(0);
+    if (pod.ready() || !OrderedPodCreation.applies(observed)) {
+      return 0;
+    }
+    return safety
+        .topology()
+        .forPod(pod.name())
+        .map(set -> set.pods().indexOf(pod.name()))
+        .orElse(0);
   }
 
   boolean hasOthersThan(ObservedPod pod) {
@@ -191,13 +200,14 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   RestartReason reason(ObservedPod pod) {
-    return Optional.ofNullable(safety.revisions().outdated().get(pod.name()))
-        .or(
-            () ->
-                LostLocalPvcs.block(observed, pod)
-                    ? Optional.empty()
-                    : otherReason(observed, safety.operatorState(), pod))
-        .orElse(RestartReason.NODE_GONE);
+    RestartReason outdated = safety.revisions().outdated().get(pod.name());
+    if (outdated != null) {
+      return outdated;
+    }
+    if (LostLocalPvcs.block(observed, pod)) {
+      return RestartReason.NODE_GONE;
+    }
+    return otherReason(observed, safety.operatorState(), pod).orElse(RestartReason.NODE_GONE);
   }
 
   /**

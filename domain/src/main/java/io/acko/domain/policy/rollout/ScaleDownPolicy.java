@@ -45,31 +45,36 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
 
   /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
   private static Optional<PolicyResult> cleanup(ReconcileContext context, RackTopology topology) {
-    List<WriteStep> steps =
-        context.operatorState().journal().scaleDown().isPresent()
-            ? List.of()
-            : deleteRemovedRacks(context, topology);
+    if (context.operatorState().journal().scaleDown().isPresent()) {
+      return Optional.empty();
+    }
+
+    List<WriteStep> steps = deleteRemovedRacks(context, topology);
     return steps.isEmpty() ? Optional.empty() : Optional.of(new PolicyResult.Apply(steps));
   }
 
   private static Optional<PolicyResult> removal(ReconcileContext context, RackTopology topology) {
-    return topology.statefulSets().stream()
-        .filter(set -> set.surplus() > 0)
-        .max(Comparator.comparingInt(RackStatefulSet::surplus))
-        .map(
-            set ->
-                context
-                    .operatorState()
-                    .disruption()
-                    .scaleDownRollback()
-                    .map(ScaleDownPolicy::rolledBack)
-                    // Racks grow before they shrink.
-                    .or(
-                        () ->
-                            topology.pods().size() <= context.spec().size()
-                                ? BlockedScaleUp.of(context)
-                                : Optional.empty())
-                    .orElseGet(() -> LastPodRemoval.remove(context, set)));
+    Optional<RackStatefulSet> set =
+        topology.statefulSets().stream()
+            .filter(one -> one.surplus() > 0)
+            .max(Comparator.comparingInt(RackStatefulSet::surplus));
+    if (set.isEmpty()) {
+      return Optional.empty();
+    }
+
+    Optional<ScaleDownRollback> rollback = context.operatorState().disruption().scaleDownRollback();
+    if (rollback.isPresent()) {
+      return Optional.of(rolledBack(rollback.get()));
+    }
+
+    // Racks grow before they shrink.
+    if (topology.pods().size() <= context.spec().size()) {
+      Optional<PolicyResult> blocked = BlockedScaleUp.of(context);
+      if (blocked.isPresent()) {
+        return blocked;
+      }
+    }
+    return Optional.of(LastPodRemoval.remove(context, set.get()));
   }
 
   private static PolicyResult rolledBack(ScaleDownRollback rollback) {
@@ -117,14 +122,14 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
   /** Matches the ConfigMap of a removed rack whose StatefulSet is gone. */
   private static boolean isOrphanedConfigMap(
       ReconcileContext context, RackTopology topology, ObservedObject object) {
-    Optional<Integer> rack =
-        object.ref().kind() == ObjectKind.CONFIG_MAP
-            ? context.names().rackOf(object.ref())
-            : Optional.empty();
-    boolean managed = context.resource().manages(object);
-    return managed
-        && rack.filter(id -> context.spec().rack(id).isEmpty())
-            .filter(id -> topology.forRack(id).isEmpty())
-            .isPresent();
+    if (object.ref().kind() != ObjectKind.CONFIG_MAP) {
+      return false;
+    }
+
+    Optional<Integer> rack = context.names().rackOf(object.ref());
+    return context.resource().manages(object)
+        && rack.isPresent()
+        && context.spec().rack(rack.get()).isEmpty()
+        && topology.forRack(rack.get()).isEmpty();
   }
 }

@@ -8,6 +8,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.status.Reason;
@@ -52,10 +53,13 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
       ReconcileContext context, Stream<String> namespaces, String why) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
     List<String> names = namespaces.filter(name -> !consent.covers(name)).distinct().toList();
-    return names.stream()
-        .findFirst()
-        .map(name -> "The spec is not applied: namespace " + name + " " + why + " or, ")
-        .map(what -> PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + consent.hint(names)));
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+
+    String what = "The spec is not applied: namespace " + names.getFirst() + " " + why + " or, ";
+    return Optional.of(
+        PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + consent.hint(names)));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */
@@ -99,35 +103,45 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
                 server ->
                     observed.node(server.pod()).flatMap(node -> node.masterObjects(name)).known())
             .toList();
+    if (counts.stream().anyMatch(count -> count.orElse(0L) > 0)) {
+      return true;
+    }
+
     boolean unknown = counts.isEmpty() || counts.stream().anyMatch(Optional::isEmpty);
-    return counts.stream().anyMatch(count -> count.orElse(0L) > 0)
-        || (unknown
-            && context
-                .resource()
-                .appliedSpec()
-                .map(spec -> names(spec).contains(name))
-                .orElse(false));
+    if (!unknown) {
+      return false;
+    }
+    Optional<ClusterSpec> applied = context.resource().appliedSpec();
+    return applied.isPresent() && names(applied.get()).contains(name);
   }
 
   /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
   private static Stream<String> movedWithOneReplica(ReconcileContext context) {
     ClusterSpec spec = context.spec();
-    return context.resource().appliedSpec().filter(before -> !before.equals(spec)).stream()
-        .flatMap(
-            before ->
-                names(before).stream()
-                    .filter(name -> hasOneReplica(before, name) || hasOneReplica(spec, name))
-                    .filter(name -> lostByChange(context, before).contains(name)))
+    Optional<ClusterSpec> applied = context.resource().appliedSpec();
+    if (applied.isEmpty() || applied.get().equals(spec)) {
+      return Stream.empty();
+    }
+
+    ClusterSpec before = applied.get();
+    return names(before).stream()
+        .filter(name -> hasOneReplica(before, name) || hasOneReplica(spec, name))
+        .filter(name -> lostByChange(context, before).contains(name))
         .filter(name -> mayHaveRecords(context, name));
   }
 
   private static Set<String> lostByChange(ReconcileContext context, ClusterSpec before) {
     return NonPersistentNamespaces.compare(
-            before,
-            context.spec(),
-            context.names(),
-            (old, now) -> old.lossOnChangeTo(now).filter(_ -> old.lossOnRestart().isEmpty()))
+            before, context.spec(), context.names(), DataLossGuardPolicy::addedLoss)
         .keySet();
+  }
+
+  private static Optional<String> addedLoss(NamespaceStorage old, NamespaceStorage now) {
+    Optional<String> loss = old.lossOnChangeTo(now);
+    if (loss.isEmpty() || old.lossOnRestart().isPresent()) {
+      return Optional.empty();
+    }
+    return loss;
   }
 
   private static boolean hasOneReplica(ClusterSpec spec, String name) {

@@ -30,13 +30,14 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
 
   /** The addresses must be those that the pod's configuration file has placeholders for. */
   private static Optional<String> addresses(ReconcileContext context, ObservedPod pod) {
-    return context
-        .topology()
-        .forRack(pod.rack())
-        .flatMap(context::withSpecOf)
-        .or(() -> Optional.of(context).filter(_ -> !context.specUnverified()))
-        .flatMap(deployed -> new AccessAddressResolver(deployed.observed()).of(pod).known())
-        .filter(text -> !text.isEmpty());
+    Optional<ReconcileContext> deployed =
+        context.topology().forRack(pod.rack()).flatMap(context::withSpecOf);
+    if (deployed.isEmpty() && context.specUnverified()) {
+      return Optional.empty();
+    }
+
+    var resolver = new AccessAddressResolver(deployed.orElse(context).observed());
+    return resolver.of(pod).known().filter(text -> !text.isEmpty());
   }
 
   private static WriteStep annotate(ObservedPod pod, String text) {

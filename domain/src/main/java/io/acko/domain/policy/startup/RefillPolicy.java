@@ -34,15 +34,18 @@ public final class RefillPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     List<WriteStep> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {
-      pod.refill()
-          .filter(container -> !pod.terminating() && container.report().isEmpty())
-          .filter(container -> !container.command().equals(ObservedRefill.KEEP))
-          .flatMap(
-              container ->
-                  command(context, pod, container)
-                      .filter(next -> !next.equals(container.command())))
-          .map(command -> WriteStep.Annotate.of(pod, ObjectNames.REFILL_COMMAND, command))
-          .ifPresent(steps::add);
+      if (pod.refill().isEmpty() || pod.terminating()) {
+        continue;
+      }
+      ObservedRefill container = pod.refill().get();
+      if (container.report().isPresent() || container.command().equals(ObservedRefill.KEEP)) {
+        continue;
+      }
+
+      Optional<String> next = command(context, pod, container);
+      if (next.isPresent() && !next.get().equals(container.command())) {
+        steps.add(WriteStep.Annotate.of(pod, ObjectNames.REFILL_COMMAND, next.get()));
+      }
     }
     return PolicyResult.of(steps);
   }
@@ -59,7 +62,7 @@ public final class RefillPolicy implements ReconcilePolicy {
         container.isAuthorized()
             ? own.isPresent() || !context.spec().requestsRefill()
             : mayWaitForCommand(context, pod);
-    return Optional.of(ObservedRefill.KEEP).filter(_ -> keeps);
+    return keeps ? Optional.of(ObservedRefill.KEEP) : Optional.empty();
   }
 
   private static Optional<Refill> refillOf(PersistedOperatorState state, ObservedPod pod) {

@@ -157,15 +157,12 @@ final class ChangeProblems {
       return input.breaker().opening().map(open -> breakerOpen(input, open));
     }
 
-    return input
-        .retries()
-        .problem()
-        .or(
-            () ->
-                Optional.of(new Problem(Reason.RECONCILE_ERROR, input.breaker().message()))
-                    .filter(_ -> PhaseCalculator.isRetrying(input)))
-        .map(
-            problem -> problem.is(Category.RETRYING) ? retried(problem, input.breaker()) : problem);
+    Optional<Problem> failure = input.retries().problem();
+    if (failure.isEmpty() && PhaseCalculator.isRetrying(input)) {
+      failure = Optional.of(new Problem(Reason.RECONCILE_ERROR, input.breaker().message()));
+    }
+    return failure.map(
+        problem -> problem.is(Category.RETRYING) ? retried(problem, input.breaker()) : problem);
   }
 
   private static Problem retried(Problem problem, CircuitBreaker breaker) {

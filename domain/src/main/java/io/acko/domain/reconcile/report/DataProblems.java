@@ -196,14 +196,11 @@ final class DataProblems {
     }
     String message = "Some records may have no replica outside " + pods;
 
-    Optional<String> downtime =
-        RestartDowntime.describe(input.observed().resource(), state)
-            .or(
-                () ->
-                    Optional.of("You have accepted that")
-                        .filter(_ -> isAccepted(input, withoutReplica)))
-            .filter(_ -> planned.explainsAllAbsences());
-    if (downtime.isPresent()) {
+    Optional<String> downtime = RestartDowntime.describe(input.observed().resource(), state);
+    if (downtime.isEmpty() && isAccepted(input, withoutReplica)) {
+      downtime = Optional.of("You have accepted that");
+    }
+    if (downtime.isPresent() && planned.explainsAllAbsences()) {
       return Optional.of(
           new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get())
               .withSeverity(Problem.Severity.INFO));

@@ -49,29 +49,29 @@ final class MemberTracker {
 
   /** A ready pod without an entry has joined earlier, for example before the status was lost. */
   private Optional<Member> previous(String name) {
-    return Optional.ofNullable(observed.status().members().get(name))
-        .filter(member -> member.isMissing() || !wasStoppedAsPlanned(name, member.pod()))
-        .or(
-            () ->
-                observed
-                    .pod(name)
-                    .filter(pod -> pod.ready() && pod.isServerReady())
-                    .filter(_ -> !isHibernating() && targets(name).findAny().isEmpty())
-                    .map(pod -> Member.joined(pod.uid())));
+    Member stored = observed.status().members().get(name);
+    if (stored != null && (stored.isMissing() || !wasStoppedAsPlanned(name, stored.pod()))) {
+      return Optional.of(stored);
+    }
+
+    Optional<ObservedPod> ready =
+        observed.pod(name).filter(pod -> pod.ready() && pod.isServerReady());
+    if (ready.isEmpty() || isHibernating() || targets(name).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(Member.joined(ready.get().uid()));
   }
 
   private Optional<Member> next(String name) {
     Optional<Member> before = Optional.ofNullable(known.get(name));
-    return observed
-        .pod(name)
-        .filter(this::hasJoined)
-        .map(
-            pod ->
-                before
-                    .filter(member -> member.pod().equals(pod.uid()))
-                    .orElse(Member.joined(pod.uid())))
-        .map(member -> member.after(State.JOINED, now))
-        .or(() -> before.map(member -> member.after(state(name, member), now)));
+    Optional<ObservedPod> pod = observed.pod(name);
+    if (pod.isEmpty() || !hasJoined(pod.get())) {
+      return before.map(member -> member.after(state(name, member), now));
+    }
+
+    Uid uid = pod.get().uid();
+    Member joined = before.filter(member -> member.pod().equals(uid)).orElse(Member.joined(uid));
+    return Optional.of(joined.after(State.JOINED, now));
   }
 
   private State state(String name, Member member) {

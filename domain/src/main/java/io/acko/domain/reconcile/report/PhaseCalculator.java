@@ -111,17 +111,14 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
 
   /** A cluster whose spec is applied is not complete until it has the data of its bootstrap. */
   PhaseCalculator withBootstrap(StatusInput input) {
-    return input
-        .unfinishedBootstrap()
-        .filter(_ -> phase == ClusterPhase.COMPLETED)
-        .map(
-            state ->
-                new PhaseCalculator(
-                    state.stage() == BootstrapState.Stage.FAILED
-                        ? ClusterPhase.ERROR
-                        : ClusterPhase.IN_PROGRESS,
-                    state.message()))
-        .orElse(this);
+    Optional<BootstrapState> bootstrap = input.unfinishedBootstrap();
+    if (bootstrap.isEmpty() || phase != ClusterPhase.COMPLETED) {
+      return this;
+    }
+
+    boolean failed = bootstrap.get().stage() == BootstrapState.Stage.FAILED;
+    return new PhaseCalculator(
+        failed ? ClusterPhase.ERROR : ClusterPhase.IN_PROGRESS, bootstrap.get().message());
   }
 
   private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {

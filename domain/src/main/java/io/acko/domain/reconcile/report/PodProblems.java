@@ -48,6 +48,10 @@ final class PodProblems {
   }
 
   private static Optional<Problem> missing(StatusInput input, String pod, Member member) {
+    if (!member.isMissing()) {
+      return Optional.empty();
+    }
+
     String state =
         member.returned().isPresent()
             ? "is back, but has gone missing repeatedly and stays listed for a minute"
@@ -64,9 +68,7 @@ final class PodProblems {
             .flatMap(ObservedPod::nodeName)
             .map(name -> " (Kubernetes node " + name + ")")
             .orElse("");
-    return Optional.of(member)
-        .filter(Member::isMissing)
-        .flatMap(_ -> Reason.of(member.state().text()))
+    return Reason.of(member.state().text())
         .map(reason -> new Problem(reason, pod, pod + " " + state + node));
   }
 }

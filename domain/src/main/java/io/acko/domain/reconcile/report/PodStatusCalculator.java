@@ -4,6 +4,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.status.ClusterStatus;
@@ -64,16 +65,16 @@ final class PodStatusCalculator {
 
   private static Optional<DynamicConfigStatus> dynamicConfigStatus(
       StatusInput input, ObservedPod pod) {
-    return input
-        .operatorState()
-        .dynamicConfig()
-        .filter(rollout -> pod.uid().equals(rollout.pods().get(pod.name())))
-        .flatMap(rollout -> statusDuring(rollout, pod))
-        .or(
-            () ->
-                hasDynamicChanges(pod)
-                    ? Optional.of(DynamicConfigStatus.APPLIED)
-                    : Optional.empty());
+    Optional<DynamicConfigStatus> inRollout =
+        input
+            .operatorState()
+            .dynamicConfig()
+            .filter(rollout -> pod.uid().equals(rollout.pods().get(pod.name())))
+            .flatMap(rollout -> statusDuring(rollout, pod));
+    if (inRollout.isPresent()) {
+      return inRollout;
+    }
+    return hasDynamicChanges(pod) ? Optional.of(DynamicConfigStatus.APPLIED) : Optional.empty();
   }
 
   private static Optional<DynamicConfigStatus> statusDuring(
@@ -89,13 +90,14 @@ final class PodStatusCalculator {
 
   /** Returns the plan of the rollout that this reconcile starts, continues or completes. */
   private static Optional<DynamicConfigPlan> planInProgress(StatusInput input) {
-    return applying(input.operatorState())
-        .or(() -> applying(input.observed().storedState()))
-        .filter(_ -> input.mode() instanceof ReconcileMode.Active)
-        .flatMap(
-            rollout ->
-                DynamicConfigPlan.of(input.observed())
-                    .filter(plan -> plan.changeHash().equals(rollout.configHash())));
+    Optional<DynamicConfigRollout> rollout =
+        applying(input.operatorState()).or(() -> applying(input.observed().storedState()));
+    if (rollout.isEmpty() || !(input.mode() instanceof ReconcileMode.Active)) {
+      return Optional.empty();
+    }
+
+    String hash = rollout.get().configHash();
+    return DynamicConfigPlan.of(input.observed()).filter(plan -> plan.changeHash().equals(hash));
   }
 
   private static Optional<DynamicConfigRollout> applying(PersistedOperatorState state) {
@@ -175,8 +177,7 @@ final class PodStatusCalculator {
   }
 
   private static boolean wasReplaced(ObservedPod pod, Disruption disruption) {
-    return Optional.ofNullable(disruption.pods().get(pod.name()))
-        .filter(uid -> !uid.equals(pod.uid()))
-        .isPresent();
+    Uid disrupted = disruption.pods().get(pod.name());
+    return disrupted != null && !disrupted.equals(pod.uid());
   }
 }

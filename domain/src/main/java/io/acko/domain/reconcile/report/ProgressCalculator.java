@@ -73,9 +73,10 @@ final class ProgressCalculator {
       ClusterHealth health,
       ClusterPhase phase,
       Optional<MigrationStatus> migration) {
-    return phase == ClusterPhase.COMPLETED || phase == ClusterPhase.HIBERNATED
-        ? Optional.empty()
-        : new ProgressCalculator(input, health).calculate(phase, migration);
+    if (phase == ClusterPhase.COMPLETED || phase == ClusterPhase.HIBERNATED) {
+      return Optional.empty();
+    }
+    return new ProgressCalculator(input, health).calculate(phase, migration);
   }
 
   private void findPods() {
@@ -100,7 +101,9 @@ final class ProgressCalculator {
     for (String pod : observed.names().pods(observed.spec())) {
       if (!stable.pods().containsKey(pod) && !ignored.contains(pod)) {
         pending.add(pod);
-        topology.forPod(pod).ifPresent(_ -> active.add(pod));
+        if (topology.forPod(pod).isPresent()) {
+          active.add(pod);
+        }
       }
     }
   }
@@ -110,19 +113,14 @@ final class ProgressCalculator {
     if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()) {
       return Optional.empty();
     }
-    Optional<ChangeProgress> last = before.progress().filter(one -> continues(one));
+    Optional<ChangeProgress> last = before.progress().filter(this::continues);
     int finished = last.isPresent() ? finishedPods() : 0;
     int completed = last.map(ChangeProgress::completedPods).orElse(0) + finished;
     Optional<Instant> lastStart = last.flatMap(ChangeProgress::podStartTime);
-    Optional<Duration> podDuration =
-        lastStart
-            .filter(_ -> finished > 0)
-            .map(start -> Duration.ofSeconds(since(start).dividedBy(finished).toSeconds()))
-            .filter(Duration::isPositive)
-            .or(() -> last.flatMap(ChangeProgress::podDuration));
+    Optional<Duration> podDuration = podDuration(last, finished);
     boolean halted = !pending.isEmpty() && isHalted(phase);
     Optional<Instant> podStart = halted ? Optional.empty() : podStart(lastStart, finished);
-    Optional<Sample> migrationStart = migrationStart(last.filter(_ -> finished == 0));
+    Optional<Sample> migrationStart = migrationStart(finished == 0 ? last : Optional.empty());
     Optional<Duration> migrationLeft =
         migration.flatMap(now -> migrationStart.flatMap(start -> migrationLeft(start, now)));
     boolean awaitsApproval =
@@ -130,22 +128,34 @@ final class ProgressCalculator {
             .firstWait()
             .filter(wait -> wait.reason() == Reason.AWAITING_CANARY_APPROVAL)
             .isPresent();
+    int currentPod =
+        pending.isEmpty() ? 0 : completed + Math.max(awaitsApproval ? 0 : 1, active.size());
+    int totalPods = completed + pending.size();
+    Optional<Duration> timeLeft =
+        timeLeft(
+            podStart.map(this::since), podDuration, migrationLeft, migratedShare(migrationStart));
     return Optional.of(
         new ChangeProgress(
             completed,
-            pending.isEmpty() ? 0 : completed + Math.max(awaitsApproval ? 0 : 1, active.size()),
-            completed + pending.size(),
+            currentPod,
+            totalPods,
             health.migrations(),
-            timeLeft(
-                    podStart.map(this::since),
-                    podDuration,
-                    migrationLeft,
-                    migratedShare(migrationStart))
-                .filter(_ -> !halted)
-                .map(ChangeProgress::rounded),
+            halted ? Optional.empty() : timeLeft.map(ChangeProgress::rounded),
             podStart,
             podDuration,
             migrationStart));
+  }
+
+  /** Returns the time per pod of those that have just finished, or else the stored time. */
+  private Optional<Duration> podDuration(Optional<ChangeProgress> last, int finished) {
+    Optional<Instant> start = last.flatMap(ChangeProgress::podStartTime);
+    if (start.isPresent() && finished > 0) {
+      Duration each = Duration.ofSeconds(since(start.get()).dividedBy(finished).toSeconds());
+      if (each.isPositive()) {
+        return Optional.of(each);
+      }
+    }
+    return last.flatMap(ChangeProgress::podDuration);
   }
 
   /** A migration that follows the last pod, or precedes the first, is counted on its own. */
@@ -189,9 +199,13 @@ final class ProgressCalculator {
     if (finished > 0) {
       return Optional.of(input.now());
     }
-    return stored
-        .filter(time -> !time.isAfter(input.now()))
-        .or(() -> state.journal().current().filter(_ -> active.isEmpty()).map(_ -> input.now()));
+    if (stored.isPresent() && !stored.get().isAfter(input.now())) {
+      return stored;
+    }
+    if (state.journal().current().isPresent() && active.isEmpty()) {
+      return Optional.of(input.now());
+    }
+    return Optional.empty();
   }
 
   /** Migrations start again when a missing pod joins, so only those of the full cluster count. */
@@ -200,26 +214,31 @@ final class ProgressCalculator {
     if (health.membershipProblem().isPresent() || !health.size().equals(Optional.of(members))) {
       return Optional.empty();
     }
-    return health
-        .migrations()
-        .flatMap(
-            left ->
-                last.filter(one -> one.remainingPartitions().orElse(0L) >= left)
-                    .flatMap(ChangeProgress::migrationStart)
-                    .filter(start -> !start.time().isAfter(input.now()))
-                    .or(() -> Optional.of(new Sample(input.now(), left)).filter(_ -> left > 0)));
+    if (health.migrations().isEmpty()) {
+      return Optional.empty();
+    }
+
+    long left = health.migrations().get();
+    Optional<Sample> stored =
+        last.filter(one -> one.remainingPartitions().orElse(0L) >= left)
+            .flatMap(ChangeProgress::migrationStart);
+    if (stored.isPresent() && !stored.get().time().isAfter(input.now())) {
+      return stored;
+    }
+    return left > 0 ? Optional.of(new Sample(input.now(), left)) : Optional.empty();
   }
 
   private Optional<Duration> migrationLeft(Sample start, MigrationStatus now) {
     long migrated = start.partitions() - now.remainingPartitions();
     Duration elapsed = since(start.time());
-    return migrated > 0
-            && elapsed.compareTo(MIN_SAMPLE) >= 0
-            && since(now.lastChecked()).compareTo(STALLED_AFTER) < 0
-        ? Optional.of(
-            Duration.ofMillis(
-                Math.round((double) elapsed.toMillis() * now.remainingPartitions() / migrated)))
-        : Optional.empty();
+    if (migrated <= 0
+        || elapsed.compareTo(MIN_SAMPLE) < 0
+        || since(now.lastChecked()).compareTo(STALLED_AFTER) >= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Duration.ofMillis(
+            Math.round((double) elapsed.toMillis() * now.remainingPartitions() / migrated)));
   }
 
   private Optional<Duration> timeLeft(
@@ -230,24 +249,22 @@ final class ProgressCalculator {
     int batch = Math.max(1, active.size());
     Optional<Duration> byPrevious =
         previous.flatMap(one -> elapsed.flatMap(time -> rest(one.multipliedBy(batch), time)));
-    Optional<Duration> current =
-        migrationLeft
-            .map(
-                byRate ->
-                    weighted(
-                        byRate,
-                        byPrevious.filter(one -> one.compareTo(byRate) > 0).orElse(byRate),
-                        migrated))
-            .or(() -> byPrevious);
+    Optional<Duration> current = byPrevious;
+    if (migrationLeft.isPresent()) {
+      Duration byRate = migrationLeft.get();
+      Duration longer = byPrevious.filter(one -> one.compareTo(byRate) > 0).orElse(byRate);
+      current = Optional.of(weighted(byRate, longer, migrated));
+    }
+
     int further = pending.size() - batch;
-    if (further <= 0) {
+    if (further <= 0 || current.isEmpty()) {
       return current;
     }
-    return current.flatMap(
-        left ->
-            previous
-                .or(() -> elapsed.map(time -> time.plus(left).dividedBy(batch)))
-                .map(each -> left.plus(each.multipliedBy(further))));
+
+    Duration left = current.get();
+    Optional<Duration> perPod =
+        previous.or(() -> elapsed.map(time -> time.plus(left).dividedBy(batch)));
+    return perPod.map(each -> left.plus(each.multipliedBy(further)));
   }
 
   private double migratedShare(Optional<Sample> start) {

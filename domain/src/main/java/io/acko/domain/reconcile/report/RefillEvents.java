@@ -41,27 +41,28 @@ final class RefillEvents {
                       "RefillAuthorized",
                       refill.withStage(Refill.Stage.AUTHORIZED)));
     }
+    if (state.lastStable().isPresent()) {
+      return Optional.empty();
+    }
     // Without a history, the status was lost, and with it any refill that was pending.
     return Optional.of(
-            kept(command.target().name(), command.precondition().uid(), "the status was lost"))
-        .filter(_ -> state.lastStable().isEmpty());
+        kept(command.target().name(), command.precondition().uid(), "the status was lost"));
   }
 
   /** Returns the event for the transition between two statuses. */
   static Optional<ClusterEvent> of(ClusterStatus before, ClusterStatus after) {
     Optional<Refill> earlier = before.operatorState().disruption().refill();
-    return after
-        .operatorState()
-        .disruption()
-        .refill()
-        .filter(refill -> !earlier.equals(Optional.of(refill)))
-        .flatMap(
-            refill ->
-                switch (refill.stage()) {
-                  case COMPLETED -> Optional.of(event(Severity.NORMAL, "RefillCompleted", refill));
-                  case ABANDONED -> Optional.of(event(Severity.WARNING, ABANDONED, refill));
-                  case PENDING, AUTHORIZED, REFILLING -> Optional.empty();
-                });
+    Optional<Refill> current = after.operatorState().disruption().refill();
+    if (current.isEmpty() || earlier.equals(current)) {
+      return Optional.empty();
+    }
+
+    Refill refill = current.get();
+    return switch (refill.stage()) {
+      case COMPLETED -> Optional.of(event(Severity.NORMAL, "RefillCompleted", refill));
+      case ABANDONED -> Optional.of(event(Severity.WARNING, ABANDONED, refill));
+      case PENDING, AUTHORIZED, REFILLING -> Optional.empty();
+    };
   }
 
   /** Returns a warning for each pod that was due for a refill and was replaced without one. */
@@ -86,8 +87,10 @@ final class RefillEvents {
     Stream<Map<String, Uid>> requested =
         state.operation().filter(OperationState::isInProgress).stream()
             .map(OperationState::pendingPods);
+    Optional<Disruption> refilling =
+        spec.lifecycle().refillsOnRestart() ? state.journal().current() : Optional.empty();
     Stream<Map<String, Uid>> replaced =
-        state.journal().current().filter(_ -> spec.lifecycle().refillsOnRestart()).stream()
+        refilling.stream()
             // A pod whose volume was lost returns empty anyway.
             .filter(one -> !one.type().equals(new DisruptionType.Repair(RestartReason.NODE_GONE)))
             .map(Disruption::pods);

@@ -101,9 +101,10 @@ final class RestartHistory {
     if (earlier.isEmpty() || pod.terminating()) {
       return Optional.empty();
     }
-    return earlier.get().equals(pod.uid())
-        ? Optional.of(pod).filter(this::hasJustTerminated).map(this::terminated)
-        : Optional.of(pod).filter(this::isUnrecorded).map(this::replaced);
+    if (earlier.get().equals(pod.uid())) {
+      return hasJustTerminated(pod) ? Optional.of(terminated(pod)) : Optional.empty();
+    }
+    return isUnrecorded(pod) ? Optional.of(replaced(pod)) : Optional.empty();
   }
 
   /** Returns whether the Aerospike container has terminated since the last status. */

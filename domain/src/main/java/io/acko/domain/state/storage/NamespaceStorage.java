@@ -52,12 +52,13 @@ public record NamespaceStorage(
 
   /** Returns the namespaces of a rack that a refill empties; none unless the spec requests one. */
   public static List<String> refilled(ClusterSpec spec, Rack rack, ObjectNames names) {
-    return spec.requestsRefill()
-        ? of(spec, rack, names).stream()
-            .filter(NamespaceStorage::canRestoreDeletedRecords)
-            .map(NamespaceStorage::name)
-            .toList()
-        : List.of();
+    if (!spec.requestsRefill()) {
+      return List.of();
+    }
+    return of(spec, rack, names).stream()
+        .filter(NamespaceStorage::canRestoreDeletedRecords)
+        .map(NamespaceStorage::name)
+        .toList();
   }
 
   private static NamespaceStorage of(ParsedConfigSection namespace, ClusterSpec spec, Rack rack) {
@@ -70,14 +71,15 @@ public record NamespaceStorage(
             .filter(entry -> !entry.tokens().isEmpty())
             .map(entry -> StorageLocation.of(entry.tokens().getLast(), storage))
             .toList();
-    return new NamespaceStorage(
-        namespace.labelText(),
-        files,
-        engine.filter(one -> one.has("file")).flatMap(one -> one.number("filesize")),
-        engine.filter(one -> one.isTrue("cold-start-empty")).isPresent(),
+    Optional<BigInteger> fileSize =
+        engine.filter(one -> one.has("file")).flatMap(one -> one.number("filesize"));
+    boolean startsEmpty = engine.isPresent() && engine.get().isTrue("cold-start-empty");
+    boolean deletedOnRestart =
         files.stream()
             .flatMap(file -> storage.pvcVolume(file.volume()).stream())
-            .anyMatch(volume -> isLocal(volume.source(), spec.storage())));
+            .anyMatch(volume -> isLocal(volume.source(), spec.storage()));
+    return new NamespaceStorage(
+        namespace.labelText(), files, fileSize, startsEmpty, deletedOnRestart);
   }
 
   /**
@@ -128,12 +130,11 @@ public record NamespaceStorage(
 
   /** Like {@link #lossOnRestart}, for a restart by the operator, which may delete local PVCs. */
   public Optional<String> lossOnPlannedRestart() {
-    return lossOnRestart()
-        .or(
-            () ->
-                deletedOnRestart
-                    ? Optional.of("is on a PVC that deleteLocalStorageOnRestart deletes")
-                    : Optional.empty());
+    Optional<String> loss = lossOnRestart();
+    if (loss.isEmpty() && deletedOnRestart) {
+      return Optional.of("is on a PVC that deleteLocalStorageOnRestart deletes");
+    }
+    return loss;
   }
 
   /** Returns why a pod that starts with {@code next} does not find the records stored this way. */
@@ -144,11 +145,13 @@ public record NamespaceStorage(
     if (next.startsEmpty && !startsEmpty) {
       return Optional.of("gets cold-start-empty: true");
     }
-    return files.stream()
-        .filter(file -> file.outlivesPod() ? !next.files.contains(file) : next.isOnPvc())
-        .findFirst()
-        .map(file -> "no longer uses " + file.text())
-        .or(() -> isTruncatedBy(next) ? Optional.of("gets a smaller filesize") : Optional.empty());
+    for (StorageLocation file : files) {
+      boolean isUnused = file.outlivesPod() ? !next.files.contains(file) : next.isOnPvc();
+      if (isUnused) {
+        return Optional.of("no longer uses " + file.text());
+      }
+    }
+    return isTruncatedBy(next) ? Optional.of("gets a smaller filesize") : Optional.empty();
   }
 
   /** Returns the total size of the files on a volume. */
@@ -160,7 +163,9 @@ public record NamespaceStorage(
   /** Returns whether {@code next} makes an existing file smaller. */
   public boolean isTruncatedBy(NamespaceStorage next) {
     return !filesReadBy(next).isEmpty()
-        && fileSize.flatMap(old -> next.fileSize.filter(now -> now.compareTo(old) < 0)).isPresent();
+        && fileSize.isPresent()
+        && next.fileSize.isPresent()
+        && next.fileSize.get().compareTo(fileSize.get()) < 0;
   }
 
   /** Returns the files written this way that a pod reads when it starts with {@code next}. */

@@ -70,14 +70,7 @@ public record RevertedStorage(String namespace, String problem) {
     var node = observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known();
     var reported = node.map(all -> all.get(desired.name())).map(ObservedNamespace::storage);
     // A node that does not respond may run the ConfigMap. If it is down, the revert may be the fix.
-    boolean down =
-        observed
-            .pod(pod)
-            .map(
-                one ->
-                    one.server() == ServerContainerState.ABSENT
-                        || one.containers().problem().isPresent())
-            .orElse(true);
+    boolean down = isDown(observed, pod);
     if (reported.isEmpty()
         && (node.isPresent() || (down && !mayHoldOnlyReplica(observed, state, desired.name())))) {
       return Optional.empty();
@@ -92,14 +85,20 @@ public record RevertedStorage(String namespace, String problem) {
               .formatted(desired.fileSize().orElseThrow(), pod, size));
     }
     int count = reported.map(usage -> usage.files() + usage.devices()).orElse(Integer.MAX_VALUE);
-    return written
-        .filesMissingFrom(desired.files())
-        .filter(_ -> count > written.filesReadBy(desired).size())
-        .findFirst()
-        .map(
-            file ->
-                "lacks %s in storage-engine, where %s may store records. Add it again, replace all files or devices"
-                    .formatted(file.text(), pod));
+    Optional<StorageLocation> missing = written.filesMissingFrom(desired.files()).findFirst();
+    if (missing.isEmpty() || count <= written.filesReadBy(desired).size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "lacks %s in storage-engine, where %s may store records. Add it again, replace all files or devices"
+            .formatted(missing.get().text(), pod));
+  }
+
+  private static boolean isDown(ObservedCluster observed, String name) {
+    Optional<ObservedPod> pod = observed.pod(name);
+    return pod.isEmpty()
+        || pod.get().server() == ServerContainerState.ABSENT
+        || pod.get().containers().problem().isPresent();
   }
 
   /** A pod that is down may have written to the larger storage before, or its predecessor. */

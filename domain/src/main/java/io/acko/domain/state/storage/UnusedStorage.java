@@ -48,13 +48,7 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
 
   private boolean isPartlyBoundAsSpecified(String pod) {
     return pvcsOf(pod).anyMatch(Pvc::isUnbound)
-        && pvcsOf(pod)
-            .filter(pvc -> !Pvc.isUnbound(pvc))
-            .allMatch(
-                pvc ->
-                    template(volume(pvc, pod))
-                        .filter(desired -> canKeep(desired, pvc.body().map("spec")))
-                        .isPresent());
+        && pvcsOf(pod).filter(pvc -> !Pvc.isUnbound(pvc)).allMatch(pvc -> canKeep(pvc, pod));
   }
 
   /** Returns whether the PVC templates of a StatefulSet differ from the spec. */
@@ -91,14 +85,20 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
 
   private boolean differs(String volume, JsonObject claim) {
     JsonObject spec = claim.map("spec");
-    return template(volume)
-        .filter(desired -> canKeep(desired, spec))
-        .filter(desired -> desired.storageClass().equals(spec.nonEmptyText("storageClassName")))
-        .filter(
-            desired ->
-                Quantity.same(
-                    desired.size(), spec.text("resources", "requests", "storage").orElse("")))
-        .isEmpty();
+    Optional<VolumeSource.PvcTemplate> template = template(volume);
+    if (template.isEmpty()) {
+      return true;
+    }
+
+    VolumeSource.PvcTemplate desired = template.get();
+    return !canKeep(desired, spec)
+        || !desired.storageClass().equals(spec.nonEmptyText("storageClassName"))
+        || !Quantity.same(desired.size(), spec.text("resources", "requests", "storage").orElse(""));
+  }
+
+  private boolean canKeep(ObservedObject pvc, String pod) {
+    Optional<VolumeSource.PvcTemplate> desired = template(volume(pvc, pod));
+    return desired.isPresent() && canKeep(desired.get(), pvc.body().map("spec"));
   }
 
   /** A bound PVC can grow, and Kubernetes has given it the default class if the spec has none. */

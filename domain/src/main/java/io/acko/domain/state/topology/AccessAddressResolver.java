@@ -75,16 +75,13 @@ public record AccessAddressResolver(ObservedCluster observed) {
         sources.stream()
             .map(one -> one.type() + ":" + one.origin())
             .collect(Collectors.joining(" ", "# ", "\n"));
+    Optional<List<KubernetesNodeAddresses>> nodes = observed.unwatched().nodeAddresses().known();
+    if (nodes.isPresent()) {
+      return header + nodeLines(nodes.get(), sources);
+    }
     return observed
-        .unwatched()
-        .nodeAddresses()
-        .known()
-        .map(nodes -> header + nodeLines(nodes, sources))
-        .or(
-            () ->
-                observed
-                    .configMapEntry(rack, StartupFiles.NODE_ADDRESSES)
-                    .filter(text -> text.startsWith(header)))
+        .configMapEntry(rack, StartupFiles.NODE_ADDRESSES)
+        .filter(text -> text.startsWith(header))
         .orElse(header);
   }
 
@@ -95,17 +92,18 @@ public record AccessAddressResolver(ObservedCluster observed) {
         .sorted(
             Comparator.comparing((KubernetesNodeAddresses node) -> !used.contains(node.host()))
                 .thenComparing(KubernetesNodeAddresses::host))
-        .map(
-            node ->
-                line(
-                    node.host()
-                        + " "
-                        + node.bootId().filter(ADDRESS.asMatchPredicate()).orElse("-"),
-                    pairs(sources, one -> Optional.of(address(node, one)), Optional.empty())))
+        .map(node -> nodeLine(node, sources))
         .filter(line -> !line.isEmpty())
         .limit(MAX_NODES)
         .sorted()
         .collect(Collectors.joining());
+  }
+
+  private String nodeLine(KubernetesNodeAddresses node, List<AccessAddressSource> sources) {
+    String bootId = node.bootId().filter(ADDRESS.asMatchPredicate()).orElse("-");
+    return line(
+        node.host() + " " + bootId,
+        pairs(sources, one -> Optional.of(address(node, one)), /* port= */ Optional.empty()));
   }
 
   private static String line(String key, Reading<String> pairs) {
@@ -192,13 +190,13 @@ public record AccessAddressResolver(ObservedCluster observed) {
   }
 
   private Reading<JsonObject> service(String pod) {
-    return observed
-        .object(ObjectNames.podService(pod))
-        .filter(object -> observed.resource().manages(object))
-        .filter(object -> !object.terminating())
-        .map(ObservedObject::body)
-        .<Reading<JsonObject>>map(Reading.Known::new)
-        .orElseGet(() -> unknown(pod, "does not exist yet"));
+    Optional<ObservedObject> service = observed.object(ObjectNames.podService(pod));
+    if (service.isEmpty()
+        || !observed.resource().manages(service.get())
+        || service.get().terminating()) {
+      return unknown(pod, "does not exist yet");
+    }
+    return new Reading.Known<>(service.get().body());
   }
 
   private static <T> Reading<T> unknown(String pod, String why) {

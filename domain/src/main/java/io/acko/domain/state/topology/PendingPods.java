@@ -69,13 +69,11 @@ public final class PendingPods {
     TreeSet<ObjectRef> objects = new TreeSet<>(query.objects());
     List<Uid> events = new ArrayList<>(query.eventsOf());
     for (RackStatefulSet set : topology.statefulSets()) {
-      nextToCreate(set)
-          .filter(_ -> set.isObserved())
-          .ifPresent(
-              name -> {
-                objects.add(new ObjectRef(ObjectKind.POD, name));
-                events.add(set.object().uid());
-              });
+      Optional<String> next = nextToCreate(set);
+      if (next.isPresent() && set.isObserved()) {
+        objects.add(new ObjectRef(ObjectKind.POD, next.get()));
+        events.add(set.object().uid());
+      }
       set.pods().stream()
           .flatMap(name -> observed.pod(name).stream())
           .flatMap(
@@ -144,14 +142,15 @@ public final class PendingPods {
         pod.server() == ServerContainerState.RUNNING
             && !pod.terminating()
             && (!pod.readiness().hasGate() || pod.readiness().gateOpen());
-    return hasServed(pod) && failsProbe && observed.node(pod.name()).known().isEmpty()
-        ? Optional.of(
-            problem(
-                Reason.SERVER_NOT_RESPONDING,
-                pod.name(),
-                "the server hangs, or waits for a CPU or a disk: it runs on %s, but fails its own probe"
-                    .formatted(pod.nodeName().orElse("its node"))))
-        : Optional.empty();
+    if (!hasServed(pod) || !failsProbe || observed.node(pod.name()).known().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        problem(
+            Reason.SERVER_NOT_RESPONDING,
+            pod.name(),
+            "the server hangs, or waits for a CPU or a disk: it runs on %s, but fails its own probe"
+                .formatted(pod.nodeName().orElse("its node"))));
   }
 
   /** A proxy in the pod also closes connections while the server is still starting. */
@@ -197,9 +196,10 @@ public final class PendingPods {
   }
 
   private Optional<Problem> failureOrWait(ObservedPod pod, Instant now) {
-    return isCured(observed, pod)
-        ? Optional.empty()
-        : failure(pod, now).or(() -> pending(pod, now));
+    if (isCured(observed, pod)) {
+      return Optional.empty();
+    }
+    return failure(pod, now).or(() -> pending(pod, now));
   }
 
   private Optional<Problem> failure(ObservedPod pod, Instant now) {
@@ -211,12 +211,17 @@ public final class PendingPods {
               pod.name(),
               "the liveness probe failed, so the kubelet restarted the container"));
     }
-    return pod.problemAt(now)
-        .filter(_ -> !pod.terminating())
-        .filter(found -> !found.container().isEmpty() || found.cause() != Reason.POD_NOT_STARTED)
-        .map(
-            found ->
-                problem(reason(pod, found), pod.name(), kubeletWarning(pod).orElse(found.text())));
+    Optional<PodProblem> current = pod.problemAt(now);
+    if (current.isEmpty() || pod.terminating()) {
+      return Optional.empty();
+    }
+
+    PodProblem found = current.get();
+    if (found.container().isEmpty() && found.cause() == Reason.POD_NOT_STARTED) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        problem(reason(pod, found), pod.name(), kubeletWarning(pod).orElse(found.text())));
   }
 
   private Reason reason(ObservedPod pod, PodProblem found) {
@@ -252,16 +257,17 @@ public final class PendingPods {
 
   /** Names the node even if the operator may not read it. */
   private Optional<String> unreadNode(ObservedPod pod) {
-    return pod.nodeName()
-        .filter(_ -> pod.server() == ServerContainerState.UNKNOWN)
-        .flatMap(
-            node ->
-                Optional.ofNullable(observed.unwatched().nodeHealth().get(node))
-                    .flatMap(health -> health.unknownReason())
-                    .map(
-                        why ->
-                            "Kubernetes node %s does not report on the pod, and the operator cannot read the Node (%s); check it with: kubectl describe node %s"
-                                .formatted(node, why, node)));
+    if (pod.nodeName().isEmpty() || pod.server() != ServerContainerState.UNKNOWN) {
+      return Optional.empty();
+    }
+
+    String node = pod.nodeName().get();
+    return Optional.ofNullable(observed.unwatched().nodeHealth().get(node))
+        .flatMap(health -> health.unknownReason())
+        .map(
+            why ->
+                "Kubernetes node %s does not report on the pod, and the operator cannot read the Node (%s); check it with: kubectl describe node %s"
+                    .formatted(node, why, node));
   }
 
   /** Returns each pod that is not ready, with the step that it has reached. */
@@ -315,10 +321,16 @@ public final class PendingPods {
   private Optional<String> nextToCreate(RackStatefulSet set) {
     boolean ordered =
         set.object().body().text("spec", "podManagementPolicy").equals(Optional.of("OrderedReady"));
-    return set.pods().stream()
-        .filter(name -> observed.pod(name).filter(pod -> !ordered || isReady(pod)).isEmpty())
-        .findFirst()
-        .filter(name -> observed.pod(name).isEmpty());
+    for (String name : set.pods()) {
+      Optional<ObservedPod> pod = observed.pod(name);
+      if (pod.isEmpty()) {
+        return Optional.of(name);
+      }
+      if (ordered && !isReady(pod.get())) {
+        return Optional.empty();
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean isReady(ObservedPod pod) {
@@ -333,13 +345,12 @@ public final class PendingPods {
             .filter(pod -> Leftovers.waitFor(observed.resource(), pod.ref(), pod.body()).isEmpty())
             .isPresent();
     Problem.Severity severity = nameTaken ? Problem.Severity.WARNING : Problem.Severity.INFO;
-    return creationError(set, name)
-        .filter(text -> !TEMPORARY.matcher(text).find())
-        .map(text -> problem(Reason.POD_NOT_CREATED, name, text))
-        .or(
-            () ->
-                creationWait(set, name)
-                    .map(text -> problem(Reason.POD_PENDING, name, text).withSeverity(severity)));
+    Optional<String> error = creationError(set, name);
+    if (error.isPresent() && !TEMPORARY.matcher(error.get()).find()) {
+      return Optional.of(problem(Reason.POD_NOT_CREATED, name, error.get()));
+    }
+    return creationWait(set, name)
+        .map(text -> problem(Reason.POD_PENDING, name, text).withSeverity(severity));
   }
 
   private Optional<String> creationWait(RackStatefulSet set, String name) {
@@ -365,15 +376,20 @@ public final class PendingPods {
 
   /** A failure is outdated once the pod exists or a later attempt has succeeded. */
   private Optional<String> creationError(RackStatefulSet set, String name) {
-    return ObservedEvent.latest(
+    Optional<ObservedEvent> last =
+        ObservedEvent.latest(
             events(set.object().uid())
-                .filter(event -> event.message().contains("Pod " + name + " in ")))
-        .filter(event -> event.reason().equals("FailedCreate") && podWithSameName(name).isEmpty())
-        .map(ObservedEvent::message)
-        .map(
-            text ->
-                text.contains(ERROR) ? text.substring(text.indexOf(ERROR) + ERROR.length()) : text)
-        .map(error -> "StatefulSet " + set.name() + " cannot create it: " + error);
+                .filter(event -> event.message().contains("Pod " + name + " in ")));
+    if (last.isEmpty()
+        || !last.get().reason().equals("FailedCreate")
+        || podWithSameName(name).isPresent()) {
+      return Optional.empty();
+    }
+
+    String text = last.get().message();
+    String error =
+        text.contains(ERROR) ? text.substring(text.indexOf(ERROR) + ERROR.length()) : text;
+    return Optional.of("StatefulSet " + set.name() + " cannot create it: " + error);
   }
 
   private Optional<String> notStarted(RackStatefulSet set, ObservedPod pod) {
@@ -381,31 +397,36 @@ public final class PendingPods {
       return kubeletWarning(pod);
     }
     boolean hasOtherCause = pod.problem().filter(text -> !UNBOUND.matcher(text).find()).isPresent();
-    return terminatingPvc(set, pod.name())
-        .or(
-            () ->
-                unboundPvc(set, pod)
-                    .filter(_ -> !hasOtherCause)
-                    .flatMap(pvc -> notBound(pod, pvc)));
+    Optional<String> terminating = terminatingPvc(set, pod.name());
+    if (terminating.isPresent() || hasOtherCause) {
+      return terminating;
+    }
+    return unboundPvc(set, pod).flatMap(pvc -> notBound(pod, pvc));
   }
 
   /** Returns the last warning about a pod whose volumes or network are not set up yet. */
   private Optional<String> kubeletWarning(ObservedPod pod) {
-    return ObservedEvent.latest(
+    Optional<ObservedEvent> last =
+        ObservedEvent.latest(
             events(pod.uid())
-                .filter(event -> event.warning() && !event.reason().equals("FailedScheduling")))
-        .filter(_ -> pod.isCreating() && pod.problem().isEmpty())
-        .map(ObservedEvent::text);
+                .filter(event -> event.warning() && !event.reason().equals("FailedScheduling")));
+    if (last.isEmpty() || !pod.isCreating() || pod.problem().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(last.get().text());
   }
 
   /** Prefers a warning, because a provisioner records a normal Event before each attempt. */
   private Optional<String> notBound(ObservedPod pod, ObservedObject pvc) {
     String state =
         "PVC " + pvc.ref().name() + " is " + pvc.body().text("status", "phase").orElse("Pending");
-    return ObservedEvent.latest(events(pvc.uid()).filter(ObservedEvent::warning))
-        .or(() -> ObservedEvent.latest(events(pvc.uid())))
-        .map(event -> state + ": " + event.text())
-        .or(() -> pod.problem().map(_ -> state));
+    Optional<ObservedEvent> last =
+        ObservedEvent.latest(events(pvc.uid()).filter(ObservedEvent::warning))
+            .or(() -> ObservedEvent.latest(events(pvc.uid())));
+    if (last.isPresent()) {
+      return Optional.of(state + ": " + last.get().text());
+    }
+    return pod.problem().isPresent() ? Optional.of(state) : Optional.empty();
   }
 
   private Optional<String> terminatingPvc(RackStatefulSet set, String pod) {
@@ -418,11 +439,12 @@ public final class PendingPods {
   }
 
   private Optional<ObservedObject> unboundPvc(RackStatefulSet set, ObservedPod pod) {
-    return pod.awaitsNode()
-        ? pvcs(set, pod.name())
-            .filter(pvc -> !pvc.body().text("status", "phase").equals(Optional.of("Bound")))
-            .findFirst()
-        : Optional.empty();
+    if (!pod.awaitsNode()) {
+      return Optional.empty();
+    }
+    return pvcs(set, pod.name())
+        .filter(pvc -> !pvc.body().text("status", "phase").equals(Optional.of("Bound")))
+        .findFirst();
   }
 
   private Stream<ObservedObject> pvcs(RackStatefulSet set, String pod) {

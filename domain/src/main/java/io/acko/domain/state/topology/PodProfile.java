@@ -12,7 +12,6 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Optional;
 
 /**
  * Selects the defaults of a rack's pods, above all the user that the server runs as (ADR 0066).
@@ -62,9 +61,7 @@ public enum PodProfile {
 
   /** Returns the annotation that records this profile; none for {@link #LEGACY}. */
   public JsonObject annotations() {
-    return JsonObject.build()
-        .putText(ObjectNames.POD_PROFILE, Optional.of(text).filter(_ -> this != LEGACY))
-        .build();
+    return this == LEGACY ? JsonObject.EMPTY : JsonObject.of(ObjectNames.POD_PROFILE, text);
   }
 
   /** A new StatefulSet may reuse any PVC with the cluster's name, and runs like the other racks. */

@@ -70,10 +70,11 @@ public final class BoundedJson {
 
   private static Optional<JsonObject> parse(byte[] json, Set<String> envelopes) {
     try (JsonParser in = JSON.createParser(json)) {
-      return in.nextToken() == JsonToken.START_OBJECT
-          ? Optional.of(new BoundedJson(in, envelopes).object(0))
-              .filter(_ -> in.nextToken() == null)
-          : Optional.empty();
+      if (in.nextToken() != JsonToken.START_OBJECT) {
+        return Optional.empty();
+      }
+      JsonObject object = new BoundedJson(in, envelopes).object(0);
+      return in.nextToken() == null ? Optional.of(object) : Optional.empty();
     } catch (JacksonException | NumberFormatException | TooLarge _) {
       return Optional.empty();
     }

@@ -145,15 +145,16 @@ public final class PodMapper {
   /** Empty unless the pod has a volume init ID annotation. */
   private static Optional<ObservedVolumeInit> volumes(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
-    return Optional.of(text(annotations, ObjectNames.VOLUME_INIT_ID))
-        .filter(mark -> !mark.isEmpty())
-        .map(
-            mark ->
-                new ObservedVolumeInit(
-                    mark,
-                    text(annotations, ObjectNames.VOLUME_INIT_COMMAND),
-                    successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent(),
-                    time(pod.getMetadata().getCreationTimestamp())));
+    String mark = text(annotations, ObjectNames.VOLUME_INIT_ID);
+    if (mark.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ObservedVolumeInit(
+            mark,
+            text(annotations, ObjectNames.VOLUME_INIT_COMMAND),
+            successfulTermination(pod, ObjectNames.VOLUMES_CONTAINER).isPresent(),
+            time(pod.getMetadata().getCreationTimestamp())));
   }
 
   private static Optional<ObservedRefill> refill(Pod pod) {

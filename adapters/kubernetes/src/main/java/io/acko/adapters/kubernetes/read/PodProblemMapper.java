@@ -61,9 +61,8 @@ final class PodProblemMapper {
       return Optional.empty();
     }
     if (state.getTerminated() != null) {
-      return Optional.of(state.getTerminated())
-          .filter(PodProblemMapper::hasFailed)
-          .map(end -> terminated(container, end));
+      ContainerStateTerminated end = state.getTerminated();
+      return hasFailed(end) ? Optional.of(terminated(container, end)) : Optional.empty();
     }
     Optional<ContainerStateTerminated> last =
         Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
@@ -74,15 +73,14 @@ final class PodProblemMapper {
           .map(end -> terminated(container, end));
     }
     String reason = requireNonNullElse(waiting.getReason(), "");
-    return last.filter(_ -> RESTARTING.contains(reason))
-        .map(end -> terminated(container, end))
-        .or(
-            () ->
-                PodProblem.waiting(
-                    container.getName(),
-                    image(pod, container),
-                    reason,
-                    requireNonNullElse(waiting.getMessage(), "")));
+    if (last.isPresent() && RESTARTING.contains(reason)) {
+      return Optional.of(terminated(container, last.get()));
+    }
+    return PodProblem.waiting(
+        container.getName(),
+        image(pod, container),
+        reason,
+        requireNonNullElse(waiting.getMessage(), ""));
   }
 
   private static boolean hasFailed(ContainerStateTerminated end) {

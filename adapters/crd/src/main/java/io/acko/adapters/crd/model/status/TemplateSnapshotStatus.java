@@ -33,9 +33,10 @@ record TemplateSnapshotStatus(
 
   /** A snapshot without a name or a spec is dropped, so that a new one is taken. */
   Optional<TemplateSnapshot> toDomain() {
-    return spec.filter(_ -> !name.isEmpty())
-        .map(
-            values ->
-                new TemplateSnapshot(name, resourceVersion, snapshotTimestamp, synced, values));
+    if (name.isEmpty()) {
+      return Optional.empty();
+    }
+    return spec.map(
+        values -> new TemplateSnapshot(name, resourceVersion, snapshotTimestamp, synced, values));
   }
 }
