@@ -36,16 +36,12 @@ serviceAccount:
   annotations: {}
 
 # -- The namespaces to watch, which must exist. Empty means all. Namespaced permissions are granted only in these.
-# A release with `namespaces` or `selector` uses its own Lease. To avoid two leaders, set
-# `replicaCount: 0` before you add the first of these values or remove the last.
+# A release with `namespaces` uses its own Lease. To avoid two leaders, set
+# `replicaCount: 0` before you add the first namespace or remove the last.
 namespaces: []
 
-# -- A label selector for the clusters to manage, such as `shard=west`. Empty means all. The selectors of two releases
-# must not overlap, and only one release may install the CRDs and the webhook.
-selector: ""
-
 # -- Options of `acko run` without the dashes, such as `log-level: debug` or `status-page-port: 8090`. The chart sets
-# `kubeconfig`, `namespace`, `selector`, `lease-name`, `lease-namespace`, `telemetry-port` and the webhook's options.
+# `kubeconfig`, `namespace`, `lease-name`, `lease-namespace`, `telemetry-port` and the webhook's options.
 settings: {}
 
 # -- More environment variables, such as `OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317`. For `ACKO_*`, use `settings`.
@@ -184,7 +180,7 @@ extraContainers: []
 extraVolumes: []
 
 cluster:
-  # -- Creates an AerospikeCluster in the release namespace, with the labels of `selector`. `helm uninstall` keeps it.
+  # -- Creates an AerospikeCluster in the release namespace. `helm uninstall` keeps it.
   # Enable it after the operator is running, because the CRD must exist and the webhook validates it.
   enabled: false
   # -- The name of the cluster.

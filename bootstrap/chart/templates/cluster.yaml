@@ -10,15 +10,6 @@ kind: AerospikeCluster
 metadata:
   name: {{ .Values.cluster.name }}
   namespace: {{ .Release.Namespace | quote }}
-  {{- with .Values.selector }}
-  labels:
-    {{- range splitList "," (nospace .) }}
-    {{- if not (regexMatch "^[^!=()]+==?[^!=()]*$" .) }}
-    {{- fail "cluster.enabled: the cluster's labels come from selector; write it as a=b,c=d, or apply the cluster separately" }}
-    {{- end }}
-    {{ splitList "=" . | first | quote }}: {{ splitList "=" . | last | quote }}
-    {{- end }}
-  {{- end }}
   annotations:
     helm.sh/resource-policy: keep
 spec:

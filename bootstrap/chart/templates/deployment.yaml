@@ -115,11 +115,7 @@ spec:
             - name: ACKO_NAMESPACE
               value: {{ join "," . | quote }}
             {{- end }}
-            {{- with .Values.selector }}
-            - name: ACKO_SELECTOR
-              value: {{ . | quote }}
-            {{- end }}
-            {{- if or .Values.selector .Values.namespaces }}
+            {{- if .Values.namespaces }}
             - name: ACKO_LEASE_NAME
               value: {{ include "acko.name" . | quote }}
             {{- end }}

@@ -1,6 +1,6 @@
 /**
- * Decorators of {@code ClusterObserver} that filter by shard, resolve templates and add resources
- * that have no informer.
+ * Decorators of {@code ClusterObserver} that resolve templates and add resources that have no
+ * informer.
  */
 @NullMarked
 package io.acko.application.observer;

@@ -119,7 +119,7 @@ public final class ReconcileRun {
     try {
       return switch (call(new IoRequest.Observe(), IoResponse.Observed.class).result()) {
         case ReadResult.NotFound<ObservedCluster> _ ->
-            finish(Requeue.ON_CHANGE, "the cluster was deleted or belongs to another shard");
+            finish(Requeue.ON_CHANGE, "the cluster was deleted");
         case ReadResult.Unknown(String why) -> finish(after(ReconcileTimeouts.CACHE_LAG), why);
         case ReadResult.Found(ObservedCluster cached) -> observe(withMemory(cached));
       };

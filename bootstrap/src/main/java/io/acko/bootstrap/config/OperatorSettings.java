@@ -3,7 +3,6 @@ package io.acko.bootstrap.config;
 import io.acko.domain.breaker.Backoff;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.ReconcileDelays;
-import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.Optional;
  * The operator's validated settings.
  *
  * @param namespaces the namespaces to watch; empty for all
- * @param selector selects the clusters to manage
  * @param jobImage the operator's own image; empty for the one that a build from source makes
  * @param telemetryPort 0 disables the endpoint
  * @param statusPagePort 0 disables the page
@@ -23,7 +21,6 @@ import java.util.Optional;
 public record OperatorSettings(
     Optional<Path> kubeconfig,
     List<String> namespaces,
-    ManagedClusterSelector selector,
     Optional<String> jobImage,
     LeaseConfig lease,
     Duration requestTimeout,
@@ -102,7 +99,6 @@ public record OperatorSettings(
     return new OperatorSettings(
         reader.file(Setting.KUBECONFIG),
         reader.namespaces(Setting.NAMESPACE),
-        reader.selector(Setting.SELECTOR),
         reader.text(Setting.JOB_IMAGE),
         lease(reader),
         reader.duration(Setting.REQUEST_TIMEOUT),
@@ -128,15 +124,6 @@ public record OperatorSettings(
             reader.duration(Setting.LEASE_RETRY_PERIOD));
     requireLess(reader, Setting.LEASE_RENEW_DEADLINE, Setting.LEASE_DURATION);
     requireLess(reader, Setting.LEASE_RETRY_PERIOD, Setting.LEASE_RENEW_DEADLINE);
-    if (reader.text(Setting.SELECTOR).isPresent()
-        && lease.name().equals(Setting.LEASE_NAME.defaultValue())) {
-      throw SettingReader.invalid(
-          Setting.LEASE_NAME,
-          lease.name(),
-          "a name unique to this operator, such as acko-west, because with "
-              + Setting.SELECTOR.option()
-              + " each shard elects its own leader");
-    }
     return lease;
   }
 

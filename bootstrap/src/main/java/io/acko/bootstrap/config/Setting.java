@@ -10,7 +10,6 @@ public enum Setting {
   KUBECONFIG(
       "", "FILE", "kubeconfig file (default: the same as kubectl, then the pod's service account)"),
   NAMESPACE("", "NAME[,NAME…]", "namespaces to watch (default: all)"),
-  SELECTOR("", "LABELS", "label selector for the clusters to manage (default: all)"),
   JOB_IMAGE(
       "",
       "IMAGE",

@@ -4,7 +4,6 @@ import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.domain.admission.rules.KubernetesNameFormat;
 import io.acko.domain.spec.CircuitBreakerOverrides;
-import io.acko.domain.spec.ManagedClusterSelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -113,17 +112,6 @@ record SettingReader(Map<Setting, String> given) {
       return value;
     }
     throw invalid(setting, value, "a name of lowercase letters, digits, dashes and dots");
-  }
-
-  ManagedClusterSelector selector(Setting setting) {
-    String value = text(setting).orElse("");
-    return ManagedClusterSelector.parse(value)
-        .orElseThrow(
-            () ->
-                invalid(
-                    setting,
-                    value,
-                    "a label selector such as shard=west or shard in (west,north),!test"));
   }
 
   /** Reads an HTTPS URL with a host and no path. */

@@ -16,16 +16,16 @@ import java.util.function.Predicate;
  */
 public final class LeaderGatedQueue implements ChangeListener {
   private final ReconcileLoop loop;
-  private final Predicate<ClusterKey> shard;
+  private final Predicate<ClusterKey> exists;
   private final Set<ClusterKey> known = new ConcurrentSkipListSet<>();
   private final AtomicBoolean leading = new AtomicBoolean();
 
   /**
-   * @param shard whether a cluster exists and belongs to this operator's shard
+   * @param exists whether a cluster is in the cache
    */
-  public LeaderGatedQueue(ReconcileLoop loop, Predicate<ClusterKey> shard) {
+  public LeaderGatedQueue(ReconcileLoop loop, Predicate<ClusterKey> exists) {
     this.loop = loop;
-    this.shard = shard;
+    this.exists = exists;
   }
 
   @Override
@@ -36,11 +36,11 @@ public final class LeaderGatedQueue implements ChangeListener {
   }
 
   /**
-   * A cluster that was deleted or left the shard is forwarded once more, to release its state.
-   * Synchronized so that a stale result from another informer cannot add it back.
+   * A cluster that was deleted is forwarded once more, to release its state. Synchronized so that a
+   * stale result from another informer cannot add it back.
    */
   private synchronized boolean shouldForward(ClusterKey key) {
-    if (shard.test(key)) {
+    if (exists.test(key)) {
       known.add(key);
       return true;
     }

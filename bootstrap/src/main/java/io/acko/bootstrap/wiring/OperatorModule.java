@@ -48,12 +48,10 @@ import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.backup.BackupPlanner;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Wires the operator to a real API server and real Aerospike nodes. */
@@ -94,7 +92,6 @@ public final class OperatorModule extends AbstractModule {
         settings.kubeconfig(),
         Optional.empty(),
         Set.copyOf(settings.namespaces()),
-        settings.selector(),
         new KubernetesSettings.LeaseSettings(
             lease.namespace(),
             lease.name(),
@@ -139,12 +136,6 @@ public final class OperatorModule extends AbstractModule {
 
   @Provides
   @Singleton
-  static Predicate<ClusterKey> shard(ClusterWatch watch) {
-    return watch::isSelected;
-  }
-
-  @Provides
-  @Singleton
   ReconcileLoop loop(
       ReconcileCluster reconcile,
       VirtualThreadReconcileExecutor execution,
@@ -156,7 +147,7 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   static LeaderGatedQueue leaderGatedQueue(ReconcileLoop loop, ClusterWatch watch) {
-    return new LeaderGatedQueue(loop, watch::isSelected);
+    return new LeaderGatedQueue(loop, watch::contains);
   }
 
   @Provides

@@ -69,7 +69,6 @@ class OperatorSettingsTest {
     "WEBHOOK_URL,http://host:9443",
     "WEBHOOK_URL,https://host:9443/path",
     "WEBHOOK_URL,host",
-    "SELECTOR,shard:west",
     "NAMESPACE,one two",
     "NAMESPACE,'one,Two'",
     "LEASE_NAMESPACE,a/b",
@@ -97,19 +96,6 @@ class OperatorSettingsTest {
     assertThat(choice.mode()).isEqualTo(WebhookMode.SELF_MANAGED);
     assertThat(choice.url()).contains(URI.create("https://10.1.2.3:9443"));
     assertThat(choice.port()).isEqualTo(9443);
-  }
-
-  @Test
-  void selectorRequiresOwnLeaseName() {
-    assertThatThrownBy(() -> OperatorSettings.read(Map.of(Setting.SELECTOR, "shard=west")))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining("--lease-name");
-    OperatorSettings settings =
-        OperatorSettings.read(
-            Map.of(Setting.SELECTOR, "shard=west", Setting.LEASE_NAME, "acko-west"));
-    assertThat(settings.lease().name()).isEqualTo("acko-west");
-    assertThat(settings.selector().selects(Map.of("shard", "west"))).isTrue();
-    assertThat(settings.selector().selects(Map.of())).isFalse();
   }
 
   @Test

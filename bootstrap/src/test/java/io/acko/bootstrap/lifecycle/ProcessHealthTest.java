@@ -48,7 +48,7 @@ class ProcessHealthTest {
     }
 
     @Override
-    public boolean isSelected(ClusterKey key) {
+    public boolean contains(ClusterKey key) {
       return true;
     }
 

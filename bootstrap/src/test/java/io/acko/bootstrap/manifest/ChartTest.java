@@ -50,7 +50,6 @@ class ChartTest {
           Map.entry("imagePullSecrets", "imagePullSecrets: [{name: keys}]"),
           Map.entry("serviceAccount.annotations", "serviceAccount: {annotations: {a: b}}"),
           Map.entry("namespaces", "namespaces: [one]"),
-          Map.entry("selector", "selector: shard=west"),
           Map.entry("settings", "settings: {log-level: debug}"),
           Map.entry("env", "env: {OTEL_TRACES_EXPORTER: otlp}"),
           Map.entry("webhook.enabled", "webhook: {enabled: false}"),
@@ -353,7 +352,6 @@ class ChartTest {
             EnumSet.of(
                 Setting.KUBECONFIG,
                 Setting.NAMESPACE,
-                Setting.SELECTOR,
                 Setting.JOB_IMAGE,
                 Setting.LEASE_NAMESPACE,
                 Setting.LEASE_NAME,
@@ -379,15 +377,6 @@ class ChartTest {
   }
 
   /** Otherwise the release would wait for a Lease that another release holds. */
-  @Test
-  void releaseWithSelectorUsesOwnLease() {
-    OperatorSettings settings = read(objects("selector: 'shard in (west, north)'"));
-
-    assertThat(settings.selector().selects(Map.of("shard", "north"))).isTrue();
-    assertThat(settings.selector().selects(Map.of("shard", "east"))).isFalse();
-    assertThat(settings.lease().name()).isEqualTo(NAME);
-  }
-
   @Test
   void releaseWithNamespacesUsesOwnLease() {
     assertThat(read(objects("namespaces: [one]")).lease().name()).isEqualTo(NAME);
@@ -427,12 +416,6 @@ class ChartTest {
   void createsOnlyClusterThatReleaseManages() {
     String cluster = "cluster: {enabled: true, spec: {size: 1}}\n";
 
-    assertThat(objects(cluster + "selector: 'shard=west, tier==1'"))
-        .filteredOn(one -> one.getKind().equals("AerospikeCluster"))
-        .extracting(one -> one.getMetadata().getLabels())
-        .containsExactly(Map.of("shard", "west", "tier", "1"));
-    assertThat(RenderedChart.error(cluster + "selector: shard!=west"))
-        .contains("come from selector");
     assertThat(RenderedChart.error(cluster + "namespaces: [one]"))
         .contains("add ops to namespaces");
   }
@@ -586,7 +569,7 @@ class ChartTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "env: {ACKO_SELECTOR: shard=west} | env.ACKO_SELECTOR",
+        "env: {ACKO_LOG_LEVEL: debug} | env.ACKO_LOG_LEVEL",
         "settings: {open-duration: soon} | /settings/open-duration",
         "settings: {shutdown-grace-period: 0s} | /settings/shutdown-grace-period",
         "settings: {failure-threshold: 1001} | /settings/failure-threshold",

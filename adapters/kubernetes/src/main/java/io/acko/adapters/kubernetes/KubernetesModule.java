@@ -148,8 +148,7 @@ public final class KubernetesModule extends AbstractModule {
       KubernetesSettings settings,
       ConversionCache conversions,
       TimeSource time) {
-    return new InformerClusterWatch(
-        session.client(), settings.namespaces(), settings.selector(), conversions, time);
+    return new InformerClusterWatch(session.client(), settings.namespaces(), conversions, time);
   }
 
   @Provides

@@ -12,7 +12,6 @@ import io.acko.adapters.kubernetes.informer.InformerClusterWatch;
 import io.acko.adapters.kubernetes.leader.ApiLeaseStore;
 import io.acko.adapters.kubernetes.leader.LeaderElectionLoop;
 import io.acko.adapters.kubernetes.leader.LeaseElector;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -106,8 +105,7 @@ class ForbiddenNamespaceTest {
   private ClusterWatch watching(String... namespaces) {
     var conversions = new ConversionCache();
     ClusterWatch watch =
-        new InformerClusterWatch(
-            client, Set.of(namespaces), ManagedClusterSelector.ALL, conversions, Instant::now);
+        new InformerClusterWatch(client, Set.of(namespaces), conversions, Instant::now);
     watch.start(_ -> {});
     return watch;
   }

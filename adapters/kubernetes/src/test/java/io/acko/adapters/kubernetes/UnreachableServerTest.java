@@ -34,7 +34,6 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,9 +77,7 @@ class UnreachableServerTest {
             new RequestMetrics());
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
-    watch =
-        new InformerClusterWatch(
-            client, Set.of(), ManagedClusterSelector.ALL, conversions, Instant::now);
+    watch = new InformerClusterWatch(client, Set.of(), conversions, Instant::now);
     observer =
         new InformerClusterObserver(
             watch, conversions, new UncachedReader(api, new KubernetesFailureMapper()));

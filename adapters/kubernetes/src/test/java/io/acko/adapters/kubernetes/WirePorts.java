@@ -34,7 +34,6 @@ import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.acko.domain.spec.ResourceVersion;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -68,8 +67,7 @@ final class WirePorts implements KubernetesPorts {
     client = http.client();
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
-    InformerClusterWatch clusters =
-        new InformerClusterWatch(client, Set.of(), ManagedClusterSelector.ALL, conversions, time);
+    InformerClusterWatch clusters = new InformerClusterWatch(client, Set.of(), conversions, time);
     templates = new InformerTemplateRepository(client);
     observer = new InformerClusterObserver(clusters, conversions, new UncachedReader(api, mapper));
     watch = new CompositeWatch(clusters, templates);

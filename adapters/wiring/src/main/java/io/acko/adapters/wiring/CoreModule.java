@@ -3,7 +3,6 @@ package io.acko.adapters.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import io.acko.application.observer.ShardFilteringObserver;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.observer.UnwatchedResourceObserver;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -19,15 +18,10 @@ import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.spec.ClusterKey;
-import java.util.function.Predicate;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the
  * real adapters, and the simulator with that of the simulated ones.
- *
- * <p>Besides the ports it requires a {@code Predicate<ClusterKey>} that selects the clusters of
- * this operator's shard.
  */
 public final class CoreModule extends AbstractModule {
   private final ReconcilePlanner reconciliation;
@@ -40,7 +34,6 @@ public final class CoreModule extends AbstractModule {
   @Singleton
   ReconcileCluster reconcileCluster(
       ClusterObserver observer,
-      Predicate<ClusterKey> shard,
       LiveVersionReader latest,
       UnwatchedResourceReader unwatchedReader,
       TemplateRepository templates,
@@ -54,9 +47,7 @@ public final class CoreModule extends AbstractModule {
     return new ReconcileCluster(
         reconciliation,
         new UnwatchedResourceObserver(
-            new TemplateResolvingObserver(
-                new ShardFilteringObserver(observer, shard), templates, time),
-            unwatchedReader),
+            new TemplateResolvingObserver(observer, templates, time), unwatchedReader),
         latest,
         probe,
         control,

@@ -17,10 +17,7 @@ import java.util.Map;
  */
 public interface BackupRepository {
 
-  /**
-   * Returns a resource from a cache. The result is not found if its cluster belongs to another
-   * shard, and unknown while the cache is not synced.
-   */
+  /** Returns a resource from a cache. The result is unknown while the cache is not synced. */
   ReadResult<BackupResource> read(BackupKey key);
 
   /** Returns the resources of all three kinds in a namespace from a cache. */

@@ -8,8 +8,8 @@ import io.acko.domain.spec.ClusterKey;
 public interface ClusterObserver {
 
   /**
-   * Returns the cluster's current state. The result is not found if the resource does not exist or
-   * belongs to another shard, and unknown while the caches are not synced. Never throws.
+   * Returns the cluster's current state. The result is not found if the resource does not exist,
+   * and unknown while the caches are not synced. Never throws.
    */
   ReadResult<ObservedCluster> observe(ClusterKey key);
 }

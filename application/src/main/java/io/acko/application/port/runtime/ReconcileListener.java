@@ -18,7 +18,7 @@ public interface ReconcileListener {
   /** Called after each reconcile. Must not throw. */
   void onReconciled(ReconcileReport report);
 
-  /** Called when a cluster was deleted or has left the shard, to release its state. */
+  /** Called when a cluster was deleted, to release its state. */
   void onRemoved(ClusterKey key);
 
   /**

@@ -1,6 +1,5 @@
 package io.acko.adapters.kubernetes.client;
 
-import io.acko.domain.spec.ManagedClusterSelector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Set;
  * @param kubeconfig if empty, {@code KUBECONFIG} or the pod's service account is used
  * @param context the kubeconfig context; if empty, the current one
  * @param namespaces the namespaces to watch; empty for all
- * @param selector selects the clusters to reconcile
  * @param lease the leader election settings
  * @param requestTimeout the timeout of all requests except those for the Lease
  * @param requestsInFlight the maximum number of concurrent requests, excluding the Lease and
@@ -25,7 +23,6 @@ public record KubernetesSettings(
     Optional<Path> kubeconfig,
     Optional<String> context,
     Set<String> namespaces,
-    ManagedClusterSelector selector,
     LeaseSettings lease,
     Duration requestTimeout,
     int requestsInFlight,
@@ -53,7 +50,6 @@ public record KubernetesSettings(
         kubeconfig,
         Optional.empty(),
         Set.of(),
-        ManagedClusterSelector.ALL,
         lease,
         Duration.ofSeconds(10),
         DEFAULT_IN_FLIGHT,
@@ -64,15 +60,7 @@ public record KubernetesSettings(
   /** Returns a copy with a different kubeconfig context and request timeout. */
   public KubernetesSettings with(Optional<String> newContext, Duration timeout) {
     return new KubernetesSettings(
-        kubeconfig,
-        newContext,
-        namespaces,
-        selector,
-        lease,
-        timeout,
-        requestsInFlight,
-        version,
-        webhook);
+        kubeconfig, newContext, namespaces, lease, timeout, requestsInFlight, version, webhook);
   }
 
   /**

@@ -39,15 +39,10 @@ public interface ClusterWatch extends AutoCloseable {
   /** Returns the kind, namespace and name of each object of which a part could not be read. */
   List<List<String>> unreadable();
 
-  /**
-   * Returns whether the cluster exists and matches this operator's label selector. Other clusters
-   * are cached too, because the webhook serves all of them.
-   */
-  boolean isSelected(ClusterKey key);
+  /** Returns whether the cluster is in the cache. */
+  boolean contains(ClusterKey key);
 
-  /**
-   * Returns every selected cluster with only its pods, for display. Not sufficient for a reconcile.
-   */
+  /** Returns every cluster with only its pods, for display. Not sufficient for a reconcile. */
   List<ObservedCluster> clusters();
 
   /**
@@ -56,7 +51,7 @@ public interface ClusterWatch extends AutoCloseable {
    */
   void onBackupChange(Consumer<BackupResource> listener);
 
-  /** Returns the backups, restores and schedules of this operator's shard. */
+  /** Returns all backups, restores and schedules. */
   List<BackupResource> backups();
 
   @Override

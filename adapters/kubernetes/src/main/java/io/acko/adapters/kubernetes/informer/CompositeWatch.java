@@ -50,8 +50,8 @@ public record CompositeWatch(InformerClusterWatch watch, InformerTemplateReposit
   }
 
   @Override
-  public boolean isSelected(ClusterKey key) {
-    return watch.isSelected(key);
+  public boolean contains(ClusterKey key) {
+    return watch.contains(key);
   }
 
   @Override

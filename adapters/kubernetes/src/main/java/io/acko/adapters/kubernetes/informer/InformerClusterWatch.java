@@ -7,7 +7,6 @@ import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,7 +27,6 @@ public final class InformerClusterWatch implements ClusterWatch {
   private static final String ALL_NAMESPACES = "";
 
   private final Map<String, NamespaceInformers> scopes = new TreeMap<>();
-  private final ManagedClusterSelector selector;
   private final ConversionCache conversions;
   private final TimeSource time;
   private final WatchHealthChecker healthChecker;
@@ -37,10 +34,8 @@ public final class InformerClusterWatch implements ClusterWatch {
   public InformerClusterWatch(
       KubernetesClient client,
       Set<String> namespaces,
-      ManagedClusterSelector selector,
       ConversionCache conversions,
       TimeSource time) {
-    this.selector = selector;
     this.conversions = conversions;
     this.time = time;
     if (namespaces.isEmpty()) {
@@ -127,15 +122,8 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   @Override
-  public boolean isSelected(ClusterKey key) {
-    return of(key)
-        .flatMap(caches -> caches.cluster(key))
-        .map(
-            cluster ->
-                Objects.requireNonNullElse(
-                    cluster.getMetadata().getLabels(), Map.<String, String>of()))
-        .filter(selector::selects)
-        .isPresent();
+  public boolean contains(ClusterKey key) {
+    return in(key.namespace()).flatMap(caches -> caches.cluster(key)).isPresent();
   }
 
   @Override
@@ -146,7 +134,6 @@ public final class InformerClusterWatch implements ClusterWatch {
                 caches
                     .clusters()
                     .map(one -> InformerClusterObserver.withPodsOnly(one, caches, conversions)))
-        .filter(cluster -> isSelected(cluster.resource().key()))
         .toList();
   }
 
@@ -157,18 +144,14 @@ public final class InformerClusterWatch implements ClusterWatch {
 
   @Override
   public List<BackupResource> backups() {
-    return all().stream()
-        .flatMap(NamespaceInformers::backups)
-        .map(conversions::backup)
-        .filter(this::isInShard)
-        .toList();
+    return all().stream().flatMap(NamespaceInformers::backups).map(conversions::backup).toList();
   }
 
-  /** Returns a backup, restore or schedule of this operator's shard. */
+  /** Returns a backup, restore or schedule from the cache. */
   public ReadResult<BackupResource> backup(BackupKey key) {
     return switch (syncedCaches(key.namespace())) {
       case Reading.Known(NamespaceInformers caches) ->
-          ReadResult.of(caches.backup(key).map(conversions::backup).filter(this::isInShard));
+          ReadResult.of(caches.backup(key).map(conversions::backup));
       case Reading.Unknown<NamespaceInformers>(String why) -> new ReadResult.Unknown<>(why);
     };
   }
@@ -183,12 +166,6 @@ public final class InformerClusterWatch implements ClusterWatch {
                     .map(conversions::backup)
                     .sorted(Comparator.comparing(one -> one.metadata().key()))
                     .toList());
-  }
-
-  /** Without its cluster a resource belongs to every shard, so that one of them reports that. */
-  private boolean isInShard(BackupResource resource) {
-    ClusterKey cluster = resource.cluster();
-    return isSelected(cluster) || of(cluster).flatMap(caches -> caches.cluster(cluster)).isEmpty();
   }
 
   /** Returns the informers for a namespace, once they have completed their initial lists. */
@@ -209,11 +186,6 @@ public final class InformerClusterWatch implements ClusterWatch {
   public void close() {
     healthChecker.close();
     all().forEach(NamespaceInformers::stop);
-  }
-
-  /** Returns the informers for the cluster's namespace, or empty if it is not watched. */
-  private Optional<NamespaceInformers> of(ClusterKey key) {
-    return in(key.namespace());
   }
 
   private Optional<NamespaceInformers> in(String namespace) {

@@ -320,7 +320,10 @@ final class NamespaceInformers {
     return clusters.getIndexer().list().stream();
   }
 
-  /** Calls a listener when a backup, restore or schedule changes, or the labels of its cluster. */
+  /**
+   * Calls a listener when a backup, restore or schedule changes, or its cluster is created or
+   * deleted.
+   */
   void onBackupChange(Consumer<GenericKubernetesResource> listener) {
     backups
         .values()
@@ -328,10 +331,9 @@ final class NamespaceInformers {
             informer ->
                 informer.addEventHandler(
                     new UpdateHandler<>(NamespaceInformers::version, listener)));
-    // The labels select the shard, which may now have to reconcile the cluster's backups.
     clusters.addEventHandler(
         new UpdateHandler<>(
-            cluster -> cluster.getMetadata().getLabels(),
+            cluster -> cluster.getMetadata().getUid(),
             cluster ->
                 backupsOf(
                         new ClusterKey(

@@ -20,7 +20,6 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -59,10 +58,6 @@ class InformerClusterObserverTest extends ClusterObserverContract {
   }
 
   private void follow(Set<String> namespaces) {
-    follow(namespaces, ManagedClusterSelector.ALL);
-  }
-
-  private void follow(Set<String> namespaces, ManagedClusterSelector selector) {
     client =
         KubernetesClients.create(
             Optional.of(controlPlane.kubeconfig()),
@@ -71,7 +66,7 @@ class InformerClusterObserverTest extends ClusterObserverContract {
             Duration.ofSeconds(10),
             new RequestMetrics());
     ConversionCache conversions = new ConversionCache();
-    watch = new InformerClusterWatch(client, namespaces, selector, conversions, Instant::now);
+    watch = new InformerClusterWatch(client, namespaces, conversions, Instant::now);
     observer =
         new InformerClusterObserver(
             watch,
@@ -117,35 +112,6 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
     assertThat(observer.observe(new ClusterKey("kube-system", "any")))
         .isEqualTo(new ReadResult.Unknown<>("the namespace kube-system is not watched"));
-  }
-
-  /** The webhook uses this observer for the clusters of all shards. */
-  @Test
-  void observesUnselectedClusterAndSelectsItByLabel() {
-    KubernetesClient started = client;
-    InformerClusterWatch running = watch;
-    follow(
-        Set.of(environment.namespace()), ManagedClusterSelector.parse("shard=east").orElseThrow());
-    watch.start(dirty::add);
-    ClusterKey key = environment.createCluster().key();
-
-    await().atMost(TIMEOUT).until(() -> observer.observe(key) instanceof ReadResult.Found);
-    assertThat(watch.isSelected(key)).isFalse();
-
-    environment
-        .client()
-        .genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster")
-        .inNamespace(key.namespace())
-        .withName(key.name())
-        .edit(
-            found -> {
-              found.getMetadata().setLabels(Map.of("shard", "east"));
-              return found;
-            });
-    await().atMost(TIMEOUT).until(() -> watch.isSelected(key));
-
-    running.close();
-    started.close();
   }
 
   @Test

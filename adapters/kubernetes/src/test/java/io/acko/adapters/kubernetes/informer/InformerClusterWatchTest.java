@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.acko.domain.spec.ObjectKind;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -22,8 +21,7 @@ class InformerClusterWatchTest {
       new KubernetesClientBuilder().withConfig(Config.empty()).build();
   private final ConversionCache conversions = new ConversionCache();
   private final InformerClusterWatch watch =
-      new InformerClusterWatch(
-          client, Set.of(), ManagedClusterSelector.ALL, conversions, Instant::now);
+      new InformerClusterWatch(client, Set.of(), conversions, Instant::now);
   private final Service service =
       new ServiceBuilder()
           .withNewMetadata()
@@ -41,7 +39,7 @@ class InformerClusterWatchTest {
 
   @Test
   void deletedClusterIsNotSelected() {
-    assertThat(watch.isSelected(new ClusterKey("default", "gone"))).isFalse();
+    assertThat(watch.contains(new ClusterKey("default", "gone"))).isFalse();
   }
 
   @Test

@@ -24,7 +24,6 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,11 +71,7 @@ class ListingClusterObserverTest extends ClusterObserverContract {
       ConversionCache conversions = new ConversionCache();
       InformerClusterWatch watch =
           new InformerClusterWatch(
-              client,
-              Set.of(environment.namespace()),
-              ManagedClusterSelector.ALL,
-              conversions,
-              Instant::now);
+              client, Set.of(environment.namespace()), conversions, Instant::now);
       watch.start(_ -> {});
       ClusterObserver cached =
           new InformerClusterObserver(

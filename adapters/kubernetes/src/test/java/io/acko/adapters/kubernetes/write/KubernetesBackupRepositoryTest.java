@@ -24,7 +24,6 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
-import io.acko.domain.spec.ManagedClusterSelector;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
@@ -63,11 +62,7 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
         CustomResourceDefinitions.SCHEDULES);
     watch =
         new InformerClusterWatch(
-            environment.client(),
-            Set.of(namespace()),
-            ManagedClusterSelector.parse("shard=east").orElseThrow(),
-            new ConversionCache(),
-            Instant::now);
+            environment.client(), Set.of(namespace()), new ConversionCache(), Instant::now);
   }
 
   @BeforeEach
@@ -161,17 +156,22 @@ class KubernetesBackupRepositoryTest extends BackupRepositoryContract {
   }
 
   @Test
-  void aBackupFollowsItsClusterIntoTheShard() {
+  void deletingAClusterEnqueuesItsBackups() {
     ClusterKey cluster = environment.createCluster().key();
+    eventually(() -> watch.contains(cluster));
     BackupKey key =
         create(BackupKind.BACKUP, "clusterName: " + cluster.name() + ", " + DESTINATION);
-    eventually(() -> repository().read(key) instanceof ReadResult.NotFound);
     changed.clear();
 
-    patch(ApiPath.of(cluster), yaml("{metadata: {labels: {shard: east}}}"));
+    environment
+        .client()
+        .genericKubernetesResources("acko.io/v1alpha1", "AerospikeCluster")
+        .inNamespace(cluster.namespace())
+        .withName(cluster.name())
+        .delete();
 
-    eventually(() -> changed.contains(key) && watch.backups().size() == 1);
-    assertThat(repository().read(key).found()).isPresent();
+    eventually(() -> changed.contains(key) && !watch.contains(cluster));
+    assertThat(watch.backups()).hasSize(1);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.operator;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.TypeLiteral;
 import com.google.inject.util.Modules;
 import io.acko.adapters.wiring.CoreModule;
 import io.acko.adapters.wiring.Injectors;
@@ -18,13 +17,9 @@ import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.spec.ClusterKey;
-import java.util.function.Predicate;
 
 /** Binds the ports to simulated adapters, in place of the Kubernetes and Aerospike modules. */
 public final class SimulationModule extends AbstractModule {
-  private static final TypeLiteral<Predicate<ClusterKey>> SHARD = new TypeLiteral<>() {};
-
   private final SimulatedOperator operator;
   private final KubernetesPorts kubernetes;
 
@@ -54,6 +49,5 @@ public final class SimulationModule extends AbstractModule {
     bind(AerospikeCommander.class).toInstance(operator.aerospike().nodes());
     bind(LeaderStatus.class).toInstance(operator.leadership());
     bind(TimeSource.class).toInstance(operator.clock());
-    bind(SHARD).toInstance(_ -> true);
   }
 }
