@@ -1,5 +1,7 @@
 package io.acko.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.TOP_LEVEL_CLASSES;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -11,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Ports are interfaces over domain types. */
+/** Ports are interfaces over domain types, and classes implement them. */
 class PortsTest {
   private static final Set<String> VALUES =
       Set.of("java.lang", "java.time", "java.util", "java.util.function");
@@ -46,6 +48,15 @@ class PortsTest {
             });
   }
 
+  /** A record would publish its collaborators through its accessors. */
+  static ArchRule implementationsAreNotRecords(Layout layout) {
+    return classes()
+        .that()
+        .implement(resideInAPackage(layout.ports()).and(TOP_LEVEL_CLASSES))
+        .should()
+        .notBeRecords();
+  }
+
   private static Stream<String> strays(JavaClass type, Layout layout) {
     return type.getDirectDependenciesFromSelf().stream()
         .map(dependency -> dependency.getTargetClass().getBaseComponentType())
@@ -64,6 +75,14 @@ class PortsTest {
     RuleCheck rule = RuleCheck.of(PortsTest::portsAreInterfaces);
     rule.holds();
     rule.isBrokenBy("ports", "application.port.PortWithABody");
+    rule.failsWithoutClasses();
+  }
+
+  @Test
+  void portsAreImplementedByClasses() {
+    RuleCheck rule = RuleCheck.of(PortsTest::implementationsAreNotRecords);
+    rule.holds();
+    rule.isBrokenBy("ports", "application.reconcile.ServiceAsRecord");
     rule.failsWithoutClasses();
   }
 

@@ -16,10 +16,19 @@ import io.acko.domain.spec.ClusterKey;
  * Fills the unset fields of a cluster's spec from its template. It first adds what the cluster's
  * objects record: its defaults, and the parts of a lost status.
  */
-public record TemplateResolvingObserver(
-    ClusterObserver clusters, TemplateRepository templates, TimeSource time)
-    implements ClusterObserver {
+public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();
+
+  private final ClusterObserver clusters;
+  private final TemplateRepository templates;
+  private final TimeSource time;
+
+  public TemplateResolvingObserver(
+      ClusterObserver clusters, TemplateRepository templates, TimeSource time) {
+    this.clusters = clusters;
+    this.templates = templates;
+    this.time = time;
+  }
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {

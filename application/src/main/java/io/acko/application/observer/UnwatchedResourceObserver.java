@@ -10,8 +10,14 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.topology.PendingPods;
 
 /** Adds the unwatched resources (Nodes, PVs, Events, Prometheus objects) that a reconcile needs. */
-public record UnwatchedResourceObserver(ClusterObserver clusters, UnwatchedResourceReader unwatched)
-    implements ClusterObserver {
+public final class UnwatchedResourceObserver implements ClusterObserver {
+  private final ClusterObserver clusters;
+  private final UnwatchedResourceReader unwatched;
+
+  public UnwatchedResourceObserver(ClusterObserver clusters, UnwatchedResourceReader unwatched) {
+    this.clusters = clusters;
+    this.unwatched = unwatched;
+  }
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {

@@ -16,11 +16,25 @@ import java.util.function.BooleanSupplier;
  * caches, access to the Lease and, if the webhook is enabled, a certificate. It does not depend on
  * leadership.
  */
-public record ProcessHealth(
-    ClusterWatch watch, BooleanSupplier timersAlive, WebhookServer webhook, LeaderElection election)
-    implements HealthCheck {
+public final class ProcessHealth implements HealthCheck {
   /** The threshold of the alert AerospikeOperatorWatchStale. */
   private static final Duration MAX_WATCH_AGE = Duration.ofMinutes(15);
+
+  private final ClusterWatch watch;
+  private final BooleanSupplier timersAlive;
+  private final WebhookServer webhook;
+  private final LeaderElection election;
+
+  public ProcessHealth(
+      ClusterWatch watch,
+      BooleanSupplier timersAlive,
+      WebhookServer webhook,
+      LeaderElection election) {
+    this.watch = watch;
+    this.timersAlive = timersAlive;
+    this.webhook = webhook;
+    this.election = election;
+  }
 
   @Override
   public Optional<String> livenessFailure() {

@@ -16,10 +16,17 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Connects the CLI to an API server, with the same connection settings as the operator. */
-record KubernetesConnector(Map<String, String> environment, TimeSource time)
-    implements ClusterConnector {
+final class KubernetesConnector implements ClusterConnector {
   private static final Set<Setting> SHARED =
       EnumSet.of(Setting.KUBECONFIG, Setting.REQUEST_TIMEOUT);
+
+  private final Map<String, String> environment;
+  private final TimeSource time;
+
+  KubernetesConnector(Map<String, String> environment, TimeSource time) {
+    this.environment = environment;
+    this.time = time;
+  }
 
   @Override
   public CliServices connect(Optional<String> kubeconfig, Optional<String> context) {

@@ -17,7 +17,12 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Gives the CLI's installation commands the operator's settings and adapters. */
-record OperatorInstaller(TimeSource time) implements Installer {
+final class OperatorInstaller implements Installer {
+  private final TimeSource time;
+
+  OperatorInstaller(TimeSource time) {
+    this.time = time;
+  }
 
   @Override
   public Settings settings(CommandSpec command) {

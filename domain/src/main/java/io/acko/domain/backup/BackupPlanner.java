@@ -19,18 +19,24 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Plans the reconcile of a backup, restore or schedule. It is a pure function.
- *
- * @param operatorImage the operator's own image, which the Jobs also run
- */
-public record BackupPlanner(CircuitBreakerConfig config, String operatorImage) {
-
+/** Plans the reconcile of a backup, restore or schedule. It is a pure function. */
+public final class BackupPlanner {
   /** How long after its completion a resource is still checked for a Job that was not deleted. */
   private static final Duration CLEANUP_PERIOD = Duration.ofHours(1);
 
   /** Leaves room for the suffix in a label value, which has at most 63 characters. */
   private static final int JOB_NAME_PREFIX = 54;
+
+  private final CircuitBreakerConfig config;
+  private final String operatorImage;
+
+  /**
+   * @param operatorImage the operator's own image, which the Jobs also run
+   */
+  public BackupPlanner(CircuitBreakerConfig config, String operatorImage) {
+    this.config = config;
+    this.operatorImage = operatorImage;
+  }
 
   /** Returns the name of every Job of a resource, so that no two of them can exist together. */
   public static String jobName(BackupMetadata owner) {

@@ -25,8 +25,16 @@ import java.util.function.Function;
  * Reconciles an AerospikeBackup. An attempt starts on a stable cluster, and its Job writes the
  * manifest only if the cluster key has not changed since.
  */
-record BackupPolicy(
-    BackupResource.Backup backup, BackupObservation observed, JobAttemptPolicy job) {
+final class BackupPolicy {
+  private final BackupResource.Backup backup;
+  private final BackupObservation observed;
+  private final JobAttemptPolicy job;
+
+  BackupPolicy(BackupResource.Backup backup, BackupObservation observed, JobAttemptPolicy job) {
+    this.backup = backup;
+    this.observed = observed;
+    this.job = job;
+  }
 
   BackupPlan plan() {
     if (backup.status().phase() == BackupPhase.COMPLETED) {

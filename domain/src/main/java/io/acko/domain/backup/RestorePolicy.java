@@ -30,13 +30,21 @@ import java.util.stream.Collectors;
  * namespaces exist, are empty and have room. A second Job verifies the files and writes the
  * records, which the operator counts at the end.
  */
-record RestorePolicy(
-    BackupResource.Restore restore, BackupObservation observed, JobAttemptPolicy job) {
-
+final class RestorePolicy {
   private static final String CLUSTER_KEY = "clusterKey";
 
   /** Whether an earlier attempt may have written to the same cluster. */
   private static final String REPEATED = "repeated";
+
+  private final BackupResource.Restore restore;
+  private final BackupObservation observed;
+  private final JobAttemptPolicy job;
+
+  RestorePolicy(BackupResource.Restore restore, BackupObservation observed, JobAttemptPolicy job) {
+    this.restore = restore;
+    this.observed = observed;
+    this.job = job;
+  }
 
   /** Where the backup is, and the settings with which a Job can read it. */
   private record Source(

@@ -31,15 +31,24 @@ import java.util.stream.Stream;
  * Reconciles an AerospikeBackupSchedule: creates its backups and applies its retention. The circuit
  * breaker covers only the retention, so a failure to delete never stops the backups.
  */
-record SchedulePolicy(
-    BackupResource.Schedule schedule, BackupObservation observed, JobAttemptPolicy job) {
-
+final class SchedulePolicy {
   /** The number of failed AerospikeBackups that are kept for diagnosis. */
   private static final int FAILED_KEPT = 3;
 
   private static final String TRIGGER = "trigger";
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern("uuuuMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final BackupResource.Schedule schedule;
+  private final BackupObservation observed;
+  private final JobAttemptPolicy job;
+
+  SchedulePolicy(
+      BackupResource.Schedule schedule, BackupObservation observed, JobAttemptPolicy job) {
+    this.schedule = schedule;
+    this.observed = observed;
+    this.job = job;
+  }
 
   /** Returns the AerospikeBackups of a schedule, oldest first. */
   static Stream<BackupResource.Backup> backups(

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses and validates the values of one parameter. */
-record ConfigValueReader(ParameterTable table, List<ValidationFinding> findings) {
+final class ConfigValueReader {
   private static final int MAX_SHOWN_LENGTH = 100;
 
   /**
@@ -29,6 +29,14 @@ record ConfigValueReader(ParameterTable table, List<ValidationFinding> findings)
    * flag, which the operator interprets, they must be valid for every server.
    */
   private static final Set<String> NOT_IN_PREFLIGHT = Set.of("filesize", "min-cluster-size");
+
+  private final ParameterTable table;
+  private final List<ValidationFinding> findings;
+
+  ConfigValueReader(ParameterTable table, List<ValidationFinding> findings) {
+    this.table = table;
+    this.findings = findings;
+  }
 
   /** Returns the values that can be rendered, and reports the others. */
   List<ConfigValue> read(

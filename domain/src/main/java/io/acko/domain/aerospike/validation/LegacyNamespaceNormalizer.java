@@ -18,9 +18,17 @@ import java.util.Optional;
  * <p>ACKO admits them, although the server rejects them at startup. They are translated with a
  * warning, so that existing resources still apply.
  */
-record LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> findings) {
+final class LegacyNamespaceNormalizer {
   private static final String DATA_SIZE = "data-size";
   private static final String IN_MEMORY = "data-in-memory";
+
+  private final ParameterTable table;
+  private final List<ValidationFinding> findings;
+
+  LegacyNamespaceNormalizer(ParameterTable table, List<ValidationFinding> findings) {
+    this.table = table;
+    this.findings = findings;
+  }
 
   JsonObject translate(JsonObject document) {
     if (!(document.get("namespaces").orElse(null) instanceof JsonArray(List<JsonValue> items))) {

@@ -14,10 +14,19 @@ import java.util.List;
  * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
  * type}. A named section is a list of maps with {@code name}, or has its name in the key.
  */
-record SectionReader(
-    ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
+final class SectionReader {
   private static final String NAME = "name";
   private static final int MAX_PATH_LENGTH = 1000;
+
+  private final ConfigStanzaReader reader;
+  private final ParameterTable table;
+  private final List<ValidationFinding> findings;
+
+  SectionReader(ConfigStanzaReader reader, ParameterTable table, List<ValidationFinding> findings) {
+    this.reader = reader;
+    this.table = table;
+    this.findings = findings;
+  }
 
   List<ParsedConfigSection> read(
       ConfigLocation location,

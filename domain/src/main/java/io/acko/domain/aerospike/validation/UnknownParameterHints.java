@@ -7,11 +7,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reports an unknown parameter name with a suggestion for the fix. */
-record UnknownParameterHints(ParameterTable table, List<ValidationFinding> findings) {
+final class UnknownParameterHints {
   private static final String DID_YOU_MEAN = "did you mean ";
 
   /** The naming style of the fields of the cluster spec. */
   private static final Pattern CAMEL_CASE = Pattern.compile("[a-z][A-Za-z]+");
+
+  private final ParameterTable table;
+  private final List<ValidationFinding> findings;
+
+  UnknownParameterHints(ParameterTable table, List<ValidationFinding> findings) {
+    this.table = table;
+    this.findings = findings;
+  }
 
   void report(ConfigLocation location, String name, List<String> similar, List<String> elsewhere) {
     String key = ConfigValueReader.printable(name);

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Judges the evictions of a node drain by the checks of the operator's own restarts (ADR 0027). */
-public record EvictionChecks(SafetyContext context) {
+public final class EvictionChecks {
   private static final String REFUSAL = "The PDB refuses node drains. ";
   private static final String BY_CONSENT =
       "Allow one eviction with the command below, or all of them by listing a cache in spec.lifecycle.cacheNamespaces. ";
@@ -33,6 +33,12 @@ public record EvictionChecks(SafetyContext context) {
 
   /** A single crash should not cost two writes of the PDB. */
   private static final Duration BROKEN_AFTER = Duration.ofSeconds(30);
+
+  private final SafetyContext context;
+
+  public EvictionChecks(SafetyContext context) {
+    this.context = context;
+  }
 
   /** Returns how many members can be evicted together without data loss, from 0 to the limit. */
   public int evictableMembers(int limit) {

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Computes the status of a cluster and decides when it must be written. */
-public record StatusCalculator(String operatorVersion) {
+public final class StatusCalculator {
   private static final int ERROR_BYTES = 256;
 
   /** The phase reason is a column of kubectl get. The condition Ready has the whole text. */
@@ -52,6 +52,12 @@ public record StatusCalculator(String operatorVersion) {
 
   /** How long {@link #PROGRESS_DELAY} applies. It adds at most four writes to a migration. */
   private static final Duration EARLY_MIGRATION = Duration.ofSeconds(30);
+
+  private final String operatorVersion;
+
+  public StatusCalculator(String operatorVersion) {
+    this.operatorVersion = operatorVersion;
+  }
 
   /** Computes the status after a reconcile. */
   public ClusterStatus calculate(StatusInput input) {

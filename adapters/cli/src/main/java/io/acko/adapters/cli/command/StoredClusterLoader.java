@@ -6,7 +6,16 @@ import io.acko.domain.spec.ClusterKey;
 import picocli.CommandLine;
 
 /** Reads the AerospikeCluster that a command names, and prints an error if that fails. */
-record StoredClusterLoader(CliEnvironment env, ConnectionOptions connection, CommandLine line) {
+final class StoredClusterLoader {
+  private final CliEnvironment env;
+  private final ConnectionOptions connection;
+  private final CommandLine line;
+
+  StoredClusterLoader(CliEnvironment env, ConnectionOptions connection, CommandLine line) {
+    this.env = env;
+    this.connection = connection;
+    this.line = line;
+  }
 
   /** Processes the resource and returns the exit code. */
   interface Action {

@@ -9,7 +9,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** The commands that print what an installation of the operator needs. */
-public record InstallCommands(Installer installer) {
+public final class InstallCommands {
+  private final Installer installer;
+
+  public InstallCommands(Installer installer) {
+    this.installer = installer;
+  }
 
   /** Returns the commands in the order of the help. */
   public List<Callable<Integer>> all() {

@@ -10,9 +10,17 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.List;
 
 /** Sends uncached GET requests and converts errors to messages for the user. */
-public record UncachedReader(RestClient api, KubernetesFailureMapper mapper) {
+public final class UncachedReader {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
+
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+
+  public UncachedReader(RestClient api, KubernetesFailureMapper mapper) {
+    this.api = api;
+    this.mapper = mapper;
+  }
 
   /** Reads an AerospikeCluster. */
   public ReadResult<JsonObject> cluster(ClusterKey key) {

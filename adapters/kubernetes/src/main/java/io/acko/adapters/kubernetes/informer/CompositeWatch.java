@@ -10,8 +10,14 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Combines the watches on clusters and templates. A template change enqueues its clusters. */
-public record CompositeWatch(InformerClusterWatch watch, InformerTemplateRepository templates)
-    implements ClusterWatch {
+public final class CompositeWatch implements ClusterWatch {
+  private final InformerClusterWatch watch;
+  private final InformerTemplateRepository templates;
+
+  public CompositeWatch(InformerClusterWatch watch, InformerTemplateRepository templates) {
+    this.watch = watch;
+    this.templates = templates;
+  }
 
   @Override
   public void start(ChangeListener listener) {

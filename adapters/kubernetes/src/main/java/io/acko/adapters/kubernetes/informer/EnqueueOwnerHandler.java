@@ -17,10 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Maps informer events to the owning cluster. Ignores updates with an unchanged version. */
-record EnqueueOwnerHandler(
-    NamespaceInformers caches, ConversionCache conversions, ChangeListener listener)
-    implements ResourceEventHandler<HasMetadata> {
+final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
   private static final Logger LOG = LoggerFactory.getLogger(EnqueueOwnerHandler.class);
+
+  private final NamespaceInformers caches;
+  private final ConversionCache conversions;
+  private final ChangeListener listener;
+
+  EnqueueOwnerHandler(
+      NamespaceInformers caches, ConversionCache conversions, ChangeListener listener) {
+    this.caches = caches;
+    this.conversions = conversions;
+    this.listener = listener;
+  }
 
   @Override
   public void onAdd(HasMetadata object) {

@@ -24,11 +24,19 @@ import java.util.TreeMap;
  * <p>They use paginated lists. An unpaginated list is served from the API server's watch cache,
  * which may not contain this operator's writes from before a restart.
  */
-record InformerFactory(KubernetesClient client, Optional<String> namespace) {
+final class InformerFactory {
   /** A page is parsed as a whole, and each object can have a megabyte. */
   private static final long PAGE = 25;
 
   private static final long NO_RESYNC = 0;
+
+  private final KubernetesClient client;
+  private final Optional<String> namespace;
+
+  InformerFactory(KubernetesClient client, Optional<String> namespace) {
+    this.client = client;
+    this.namespace = namespace;
+  }
 
   /**
    * Returns an informer for all resources of a kind. It uses the generic type, so that one

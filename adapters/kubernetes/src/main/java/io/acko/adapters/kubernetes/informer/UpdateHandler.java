@@ -6,8 +6,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Passes on added and deleted objects, and updates in which one attribute has changed. */
-record UpdateHandler<T>(Function<T, ?> attribute, Consumer<T> listener)
-    implements ResourceEventHandler<T> {
+final class UpdateHandler<T> implements ResourceEventHandler<T> {
+  private final Function<T, ?> attribute;
+  private final Consumer<T> listener;
+
+  UpdateHandler(Function<T, ?> attribute, Consumer<T> listener) {
+    this.attribute = attribute;
+    this.listener = listener;
+  }
+
   @Override
   public void onAdd(T object) {
     listener.accept(object);

@@ -12,8 +12,18 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the Lease through the API server. */
-public record ApiLeaseStore(RestClient api, String namespace, String name) implements LeaseStore {
+public final class ApiLeaseStore implements LeaseStore {
   private static final String API_VERSION = "coordination.k8s.io/v1";
+
+  private final RestClient api;
+  private final String namespace;
+  private final String name;
+
+  public ApiLeaseStore(RestClient api, String namespace, String name) {
+    this.api = api;
+    this.namespace = namespace;
+    this.name = name;
+  }
 
   @Override
   public Result read() {

@@ -21,7 +21,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads a cluster, its Events and its pods with one request each. */
-public record KubernetesClusterReader(UncachedReader reader) implements ClusterReader {
+public final class KubernetesClusterReader implements ClusterReader {
+  private final UncachedReader reader;
+
+  public KubernetesClusterReader(UncachedReader reader) {
+    this.reader = reader;
+  }
 
   @Override
   public ReadResult<JsonObject> stored(ClusterKey key) {

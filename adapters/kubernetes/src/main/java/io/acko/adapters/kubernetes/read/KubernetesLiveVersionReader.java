@@ -26,12 +26,18 @@ import java.util.TreeMap;
  * Reads without a {@code resourceVersion} parameter, so that the API server returns the most recent
  * data.
  */
-public record KubernetesLiveVersionReader(RestClient api, KubernetesFailureMapper mapper)
-    implements LiveVersionReader {
-
+public final class KubernetesLiveVersionReader implements LiveVersionReader {
   /** The label selector that the informers use. */
   private static final String APPLICATION_SELECTOR =
       ObjectNames.NAME_LABEL + "=" + ObjectNames.APPLICATION;
+
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+
+  public KubernetesLiveVersionReader(RestClient api, KubernetesFailureMapper mapper) {
+    this.api = api;
+    this.mapper = mapper;
+  }
 
   @Override
   public Result read(ClusterKey key, ObservedResourceVersions seen) {

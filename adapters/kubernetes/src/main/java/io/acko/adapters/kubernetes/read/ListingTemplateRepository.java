@@ -7,7 +7,12 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 
 /** Reads each template from the API server on demand, for the CLI. */
-public record ListingTemplateRepository(UncachedReader reader) implements TemplateRepository {
+public final class ListingTemplateRepository implements TemplateRepository {
+  private final UncachedReader reader;
+
+  public ListingTemplateRepository(UncachedReader reader) {
+    this.reader = reader;
+  }
 
   @Override
   public ReadResult<JsonObject> template(String name) {

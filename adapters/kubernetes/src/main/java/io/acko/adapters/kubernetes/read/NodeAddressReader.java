@@ -15,7 +15,12 @@ import java.util.TreeMap;
  * Reads the Kubernetes nodes of pods that wait for an access address. Nodes are not listed or
  * watched.
  */
-public record NodeAddressReader(UncachedReader reader) {
+public final class NodeAddressReader {
+  private final UncachedReader reader;
+
+  public NodeAddressReader(UncachedReader reader) {
+    this.reader = reader;
+  }
 
   /** Returns the Kubernetes node addresses for each waiting pod, by pod name. */
   public SortedMap<String, Reading<KubernetesNodeAddresses>> nodeAddresses(List<ObservedPod> pods) {

@@ -31,13 +31,24 @@ import java.util.TreeMap;
  * <p>They are polled rather than watched: the objects are few and small, and the RBAC role grants
  * access only by name.
  */
-public record KubernetesWebhookCertificateStore(
-    RestClient api,
-    KubernetesFailureMapper mapper,
-    KubernetesSettings.WebhookObjects names,
-    String fieldManager)
-    implements WebhookCertificateStore {
+public final class KubernetesWebhookCertificateStore implements WebhookCertificateStore {
   private static final String SECRET_TYPE = "kubernetes.io/tls";
+
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+  private final KubernetesSettings.WebhookObjects names;
+  private final String fieldManager;
+
+  public KubernetesWebhookCertificateStore(
+      RestClient api,
+      KubernetesFailureMapper mapper,
+      KubernetesSettings.WebhookObjects names,
+      String fieldManager) {
+    this.api = api;
+    this.mapper = mapper;
+    this.names = names;
+    this.fieldManager = fieldManager;
+  }
 
   @Override
   public ReadResult<Keys> keys() {

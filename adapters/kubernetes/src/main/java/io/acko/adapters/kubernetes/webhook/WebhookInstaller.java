@@ -26,8 +26,7 @@ import java.util.Optional;
  * Installs the webhook's objects with the credentials of the user who runs the CLI. It uses
  * server-side apply, under a field manager separate from the operator's.
  */
-public record WebhookInstaller(
-    KubernetesClient client, RestClient api, KubernetesSettings.WebhookObjects names) {
+public final class WebhookInstaller {
   private static final String FIELD_MANAGER = "acko-install";
   private static final String REGISTRATION = "/apis/admissionregistration.k8s.io/v1/";
   private static final List<String> PLURALS =
@@ -39,6 +38,17 @@ public record WebhookInstaller(
           "cert-manager.io/inject-ca-from",
           "cert-manager.io/inject-ca-from-secret",
           "cert-manager.io/inject-apiserver-ca");
+
+  private final KubernetesClient client;
+  private final RestClient api;
+  private final KubernetesSettings.WebhookObjects names;
+
+  public WebhookInstaller(
+      KubernetesClient client, RestClient api, KubernetesSettings.WebhookObjects names) {
+    this.client = client;
+    this.api = api;
+    this.names = names;
+  }
 
   /**
    * Applies all objects in a YAML text, replacing ACKO's objects of the same name.

@@ -12,8 +12,14 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.spec.ClusterKey;
 
 /** Replaces the spec with a JSON Patch that tests the UID and resource version. */
-public record KubernetesClusterEditor(RestClient api, KubernetesFailureMapper mapper)
-    implements ClusterEditor {
+public final class KubernetesClusterEditor implements ClusterEditor {
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+
+  public KubernetesClusterEditor(RestClient api, KubernetesFailureMapper mapper) {
+    this.api = api;
+    this.mapper = mapper;
+  }
 
   @Override
   public StepOutcome edit(ClusterKey key, WritePrecondition seen, JsonObject spec) {

@@ -30,14 +30,25 @@ import org.slf4j.LoggerFactory;
  * <p>The name is derived from the object's UID and the deduplication key, so the API server rejects
  * duplicates, even after a crash or a leader change.
  */
-public record KubernetesEventRecorder(
-    RestClient api, KubernetesFailureMapper mapper, TimeSource time, String identity)
-    implements EventRecorder {
+public final class KubernetesEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesEventRecorder.class);
   private static final String COMPONENT = "aerospikecluster-controller";
 
   /** The API server's limit. */
   private static final int MESSAGE_BYTES = 1024;
+
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+  private final TimeSource time;
+  private final String identity;
+
+  public KubernetesEventRecorder(
+      RestClient api, KubernetesFailureMapper mapper, TimeSource time, String identity) {
+    this.api = api;
+    this.mapper = mapper;
+    this.time = time;
+    this.identity = identity;
+  }
 
   @Override
   public void record(ClusterResource about, ClusterEvent clusterEvent) {

@@ -11,8 +11,14 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
 /** Annotates the resource with a merge patch. This is a user action and needs no leadership. */
-public record KubernetesForceRetryRequester(RestClient api, KubernetesFailureMapper mapper)
-    implements ForceRetryRequester {
+public final class KubernetesForceRetryRequester implements ForceRetryRequester {
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+
+  public KubernetesForceRetryRequester(RestClient api, KubernetesFailureMapper mapper) {
+    this.api = api;
+    this.mapper = mapper;
+  }
 
   @Override
   public StepOutcome annotate(ClusterKey key, ForceRetryAnnotation token) {

@@ -35,13 +35,23 @@ import java.util.Optional;
 /**
  * Executes each step as a write with a precondition, so that a stale cache cannot cause a change.
  */
-public record KubernetesResourceWriter(
-    RestClient api, KubernetesFailureMapper mapper, String fieldManager) implements ResourceWriter {
+public final class KubernetesResourceWriter implements ResourceWriter {
   /**
    * No object ever has this resource version. An apply with it creates a missing object and
    * conflicts with an existing one, instead of adopting it.
    */
   private static final JsonValue MUST_NOT_EXIST = JsonValue.of("1");
+
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+  private final String fieldManager;
+
+  public KubernetesResourceWriter(
+      RestClient api, KubernetesFailureMapper mapper, String fieldManager) {
+    this.api = api;
+    this.mapper = mapper;
+    this.fieldManager = fieldManager;
+  }
 
   @Override
   public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {

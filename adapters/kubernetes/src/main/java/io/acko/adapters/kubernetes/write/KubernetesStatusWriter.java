@@ -25,8 +25,17 @@ import java.util.function.Supplier;
  * <p>Server-side apply would keep fields of other field managers. After a takeover, ACKO's last
  * error would stay in the status, and every reconcile would try to correct it.
  */
-public record KubernetesStatusWriter(
-    RestClient api, KubernetesFailureMapper mapper, String fieldManager) implements StatusWriter {
+public final class KubernetesStatusWriter implements StatusWriter {
+  private final RestClient api;
+  private final KubernetesFailureMapper mapper;
+  private final String fieldManager;
+
+  public KubernetesStatusWriter(
+      RestClient api, KubernetesFailureMapper mapper, String fieldManager) {
+    this.api = api;
+    this.mapper = mapper;
+    this.fieldManager = fieldManager;
+  }
 
   @Override
   public StepOutcome update(

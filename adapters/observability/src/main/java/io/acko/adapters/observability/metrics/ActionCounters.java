@@ -12,7 +12,12 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
 
 /** A cluster's counters of reconciles, restarts, configuration updates, deferrals and errors. */
-record ActionCounters(ClusterSeries series) {
+final class ActionCounters {
+  private final ClusterSeries series;
+
+  ActionCounters(ClusterSeries series) {
+    this.series = series;
+  }
 
   /** Initializes the counters to 0, so that {@code increase()} sees the first increment. */
   void initialize(ClusterKey key) {

@@ -24,7 +24,12 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Writes complete resources to the store, bypassing the webhook. */
-record ResourceFixtures(SimulationEnvironment env) {
+final class ResourceFixtures {
+  private final SimulationEnvironment env;
+
+  ResourceFixtures(SimulationEnvironment env) {
+    this.env = env;
+  }
 
   /** Creates the templates and the cluster. */
   void begin(InitialSpec initialSpec) {

@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The actual health of the cluster, read directly from the simulated servers. */
-public record TrueClusterHealth(SimulationEnvironment env) {
+public final class TrueClusterHealth {
+  private final SimulationEnvironment env;
+
+  public TrueClusterHealth(SimulationEnvironment env) {
+    this.env = env;
+  }
 
   /** Whether all pods are ready and form one Aerospike cluster without migrations. */
   public boolean isHealthy() {

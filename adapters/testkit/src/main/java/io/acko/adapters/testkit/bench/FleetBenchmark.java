@@ -10,19 +10,32 @@ import java.util.stream.IntStream;
 /**
  * Measures one operator with many single-node clusters. The operator queries the simulated servers
  * over TCP, so the idle cost includes the polls.
- *
- * @param quiet how long to measure the idle cost
- * @param options the operator's JVM options
- * @param progress receives one line per step
  */
-public record FleetBenchmark(
-    Path kubeconfig, Duration quiet, List<String> options, Consumer<String> progress) {
+public final class FleetBenchmark {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final Duration REPORT_TIMEOUT = Duration.ofMinutes(1);
   private static final int SPEC_CHANGES = 5;
 
   /** A minor status change is written up to 15 s after the phase is Completed. */
   private static final Duration SETTLING = Duration.ofSeconds(16);
+
+  private final Path kubeconfig;
+  private final Duration quiet;
+  private final List<String> options;
+  private final Consumer<String> progress;
+
+  /**
+   * @param quiet how long to measure the idle cost
+   * @param options the operator's JVM options
+   * @param progress receives one line per step
+   */
+  public FleetBenchmark(
+      Path kubeconfig, Duration quiet, List<String> options, Consumer<String> progress) {
+    this.kubeconfig = kubeconfig;
+    this.quiet = quiet;
+    this.options = options;
+    this.progress = progress;
+  }
 
   /**
    * Grows one set of clusters to each of the ascending sizes in turn.

@@ -6,7 +6,15 @@ import org.testcontainers.containers.Container;
 import org.testcontainers.containers.GenericContainer;
 
 /** An audit log inside a container. */
-record ContainerLog(GenericContainer<?> container, String file) implements AuditLog.Content {
+final class ContainerLog implements AuditLog.Content {
+  private final GenericContainer<?> container;
+  private final String file;
+
+  ContainerLog(GenericContainer<?> container, String file) {
+    this.container = container;
+    this.file = file;
+  }
+
   @Override
   public long size() {
     return Long.parseLong(output("wc -c < " + file).strip());

@@ -9,7 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Identifies a pod's storage. A recreated PVC is different storage. */
-record PodStorage(KubernetesClient client) {
+final class PodStorage {
+  private final KubernetesClient client;
+
+  PodStorage(KubernetesClient client) {
+    this.client = client;
+  }
 
   /** PVCs and hostPath volumes outlive the pod; other volumes do not. */
   VolumeMounts of(Pod pod, Container server) {

@@ -10,9 +10,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Interprets the volume initialization annotation like the init container's script. */
-record VolumeInitInstructions(KubernetesClient client) {
+final class VolumeInitInstructions {
   private static final String MARK = "acko.io/volume-init-id";
   private static final String ORDER = "acko.io/volume-init-command";
+
+  private final KubernetesClient client;
+
+  VolumeInitInstructions(KubernetesClient client) {
+    this.client = client;
+  }
 
   /** Returns whether volume initialization allows the server to start. */
   static boolean letStart(Pod pod) {

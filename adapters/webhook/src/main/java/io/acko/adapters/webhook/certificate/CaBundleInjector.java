@@ -12,7 +12,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Maintains the {@code caBundle} of the webhook configurations. */
-record CaBundleInjector(WebhookCertificateStore store) {
+final class CaBundleInjector {
+  private final WebhookCertificateStore store;
+
+  CaBundleInjector(WebhookCertificateStore store) {
+    this.store = store;
+  }
 
   /** Returns whether every installed webhook trusts the CA. */
   static boolean includes(List<Registration> registrations, X509Certificate authority) {

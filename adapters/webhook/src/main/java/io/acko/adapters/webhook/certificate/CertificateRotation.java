@@ -12,8 +12,17 @@ import java.util.Optional;
  * bundle, serve a certificate that it signed, and remove the old CA. A serving certificate expires
  * with its CA and needs no separate renewal.
  */
-public record CertificateRotation(
-    CertificateIssuer issuer, CertificateTimes times, SubjectAltNames names) {
+public final class CertificateRotation {
+  private final CertificateIssuer issuer;
+  private final CertificateTimes times;
+  private final SubjectAltNames names;
+
+  public CertificateRotation(
+      CertificateIssuer issuer, CertificateTimes times, SubjectAltNames names) {
+    this.issuer = issuer;
+    this.times = times;
+    this.names = names;
+  }
 
   /** A rotation step. Each is a separate write. */
   enum Step {

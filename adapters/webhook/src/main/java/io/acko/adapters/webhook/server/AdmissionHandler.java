@@ -13,9 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Dispatches admission requests to {@link AdmitResource}. Always returns a response. */
-public record AdmissionHandler(AdmitResource admission) {
+public final class AdmissionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
   private static final String SCALE = "scale";
+
+  private final AdmitResource admission;
+
+  public AdmissionHandler(AdmitResource admission) {
+    this.admission = admission;
+  }
 
   AdmissionResponse handle(WebhookPath target, ReviewRequest review) {
     try {

@@ -10,16 +10,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles one webhook path: checks the HTTP request, parses the review and sends the response.
- *
- * @param executor the executor that all paths share
- */
-record ReviewHandler(
-    WebhookPath target, AdmissionHandler handler, BodyReader bodies, ReviewExecutor executor)
-    implements HttpHandler {
+/** Handles one webhook path: checks the HTTP request, parses the review and sends the response. */
+final class ReviewHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReviewHandler.class);
   private static final int NO_BODY = -1;
+
+  private final WebhookPath target;
+  private final AdmissionHandler handler;
+  private final BodyReader bodies;
+  private final ReviewExecutor executor;
+
+  /**
+   * @param executor the executor that all paths share
+   */
+  ReviewHandler(
+      WebhookPath target, AdmissionHandler handler, BodyReader bodies, ReviewExecutor executor) {
+    this.target = target;
+    this.handler = handler;
+    this.bodies = bodies;
+    this.executor = executor;
+  }
 
   @Override
   public void handle(HttpExchange exchange) {

@@ -6,7 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The response to {@code endpoints}. Keys repeat for each peer. */
-record Endpoints(Server server) {
+final class Endpoints {
+  private final Server server;
+
+  Endpoints(Server server) {
+    this.server = server;
+  }
 
   @Override
   public String toString() {

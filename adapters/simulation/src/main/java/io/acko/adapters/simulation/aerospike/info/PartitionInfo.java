@@ -7,11 +7,17 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.List;
 
 /** The response to {@code partition-info}. */
-record PartitionInfo(Server server) {
+final class PartitionInfo {
   private static final String HEADER =
       "namespace:partition:state:n_replicas:replica:succession:n_dupl:working_master:proxy_dst"
           + ":emigrates:lead_emigrates:immigrates:records:tombstones:regime:tree_id:version"
           + ":final_version;";
+
+  private final Server server;
+
+  PartitionInfo(Server server) {
+    this.server = server;
+  }
 
   @Override
   public String toString() {

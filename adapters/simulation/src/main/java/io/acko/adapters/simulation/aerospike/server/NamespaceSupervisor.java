@@ -17,9 +17,19 @@ import java.util.function.ToDoubleFunction;
  * records up to it. That cutoff is system metadata, so a node that joins later applies it too
  * (server 8.1.2). Records without a TTL are never evicted.
  */
-record NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
+final class NamespaceSupervisor {
   /** How often a disabled supervisor looks for a dynamic change of its period. */
   private static final Duration DISABLED_PERIOD = Duration.ofMinutes(1);
+
+  private final Mesh mesh;
+  private final Server server;
+  private final NodeNamespace data;
+
+  NamespaceSupervisor(Mesh mesh, Server server, NodeNamespace data) {
+    this.mesh = mesh;
+    this.server = server;
+    this.data = data;
+  }
 
   void start() {
     schedule();
