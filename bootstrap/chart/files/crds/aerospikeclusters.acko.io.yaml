@@ -91,12 +91,6 @@ spec:
                           maxItems: 1024
                           minItems: 1
                           type: "array"
-                        readQuota:
-                          description: "Read quota in records per second; 0 means\
-                            \ unlimited."
-                          format: "int32"
-                          minimum: 0.0
-                          type: "integer"
                         whitelist:
                           description: "IP addresses and CIDR ranges from which the\
                             \ role's users may connect."
@@ -105,12 +99,6 @@ spec:
                             type: "string"
                           maxItems: 1024
                           type: "array"
-                        writeQuota:
-                          description: "Write quota in records per second; 0 means\
-                            \ unlimited."
-                          format: "int32"
-                          minimum: 0.0
-                          type: "integer"
                       required:
                       - "name"
                       - "privileges"

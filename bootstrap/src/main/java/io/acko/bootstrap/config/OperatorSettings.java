@@ -30,7 +30,6 @@ public record OperatorSettings(
     int statusPagePort,
     CircuitBreakerConfig breaker,
     ReconcileDelays delays,
-    Duration reconcileTimeout,
     Duration shutdownGracePeriod,
     LogFormat logFormat,
     LogLevel logLevel) {
@@ -108,7 +107,6 @@ public record OperatorSettings(
         reader.number(Setting.STATUS_PAGE_PORT, 0, HIGHEST_PORT),
         breaker(reader),
         delays(reader),
-        reader.duration(Setting.RECONCILE_TIMEOUT),
         reader.duration(Setting.SHUTDOWN_GRACE_PERIOD),
         reader.choice(Setting.LOG_FORMAT, LogFormat.class),
         reader.choice(Setting.LOG_LEVEL, LogLevel.class));

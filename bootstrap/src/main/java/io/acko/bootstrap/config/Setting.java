@@ -74,7 +74,6 @@ public enum Setting {
           + " in the last 10 minutes; a safety delay: with a shorter one two controllers that set the"
           + " size can cause repeated scale-downs"),
   POLL_INTERVAL("1s", "DURATION", "usual time between reconciles of a cluster that is changing"),
-  RECONCILE_TIMEOUT("5m", "DURATION", "time after which a reconcile is interrupted"),
   SHUTDOWN_GRACE_PERIOD("20s", "DURATION", "how long running reconciles may continue at shutdown"),
   LOG_FORMAT("auto", "auto|json|text", "log format; auto is text on a terminal and JSON otherwise"),
   LOG_LEVEL(

@@ -48,6 +48,7 @@ import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.backup.BackupPlanner;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -58,6 +59,9 @@ import java.util.function.Supplier;
 public final class OperatorModule extends AbstractModule {
   /** The operator version. It is part of the circuit breaker's input hash. */
   public static final String VERSION = "0.1.0";
+
+  /** Every request has a much shorter timeout, so only a reconcile that hangs reaches this one. */
+  private static final Duration RECONCILE_TIMEOUT = Duration.ofMinutes(5);
 
   private final OperatorSettings settings;
   private final String identity;
@@ -131,7 +135,7 @@ public final class OperatorModule extends AbstractModule {
   VirtualThreadReconcileExecutor execution(
       TimeSource time, @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
     return new VirtualThreadReconcileExecutor(
-        time, requestsWait, settings.reconcileTimeout(), settings.shutdownGracePeriod());
+        time, requestsWait, RECONCILE_TIMEOUT, settings.shutdownGracePeriod());
   }
 
   @Provides

@@ -34,7 +34,6 @@ class AccessControlTest {
             .put("name", "reporting")
             .put("privileges", JsonArray.ofTexts(List.of("read.test", "write.test.reports")))
             .put("whitelist", JsonArray.ofTexts(List.of("10.0.0.0/8")))
-            .put("readQuota", 500)
             .build();
     return JsonObject.build()
         .put("roles", JsonArray.of(role))

@@ -2,7 +2,6 @@ package io.acko.adapters.crd.model.spec;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -18,8 +17,4 @@ record RoleSpec(
         @Nullable List<String> privileges,
     @JsonPropertyDescription(
             "IP addresses and CIDR ranges from which the role's users may connect.")
-        @Nullable List<String> whitelist,
-    @JsonPropertyDescription("Read quota in records per second; 0 means unlimited.") @Min(0)
-        @Nullable Integer readQuota,
-    @JsonPropertyDescription("Write quota in records per second; 0 means unlimited.") @Min(0)
-        @Nullable Integer writeQuota) {}
+        @Nullable List<String> whitelist) {}

@@ -127,7 +127,7 @@ scenes:
     like: plain
     spec:
       aerospikeAccessControl:
-        roles: [{name: reporting, privileges: [read.test], readQuota: 0, whitelist: [10.0.0.0/8]}]
+        roles: [{name: reporting, privileges: [read.test], whitelist: [10.0.0.0/8]}]
         users:
           - {name: boss, secretName: boss, roles: [sys-admin, user-admin]}
           - {name: app, secretName: app, roles: [read-write, reporting]}
@@ -201,8 +201,6 @@ values:
     to: [auditing]
     with: {"spec.aerospikeAccessControl.users[1].roles": [read-write, auditing]}
   cluster.spec.aerospikeAccessControl.roles[].privileges: {to: [[read.test, write.test]]}
-  cluster.spec.aerospikeAccessControl.roles[].readQuota: {to: [500]}
-  cluster.spec.aerospikeAccessControl.roles[].writeQuota: {to: [500]}
   cluster.spec.aerospikeAccessControl.roles[].whitelist: {to: [[192.168.0.0/16]]}
   cluster.spec.aerospikeAccessControl.users[].name: {to: [other], at: "spec.aerospikeAccessControl.users[1].name"}
   cluster.spec.aerospikeAccessControl.users[].roles: {to: [[read]], at: "spec.aerospikeAccessControl.users[1].roles"}
