@@ -48,18 +48,20 @@ import io.acko.bootstrap.lifecycle.VirtualThreadReconcileExecutor;
 import io.acko.domain.backup.BackupPlanner;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.reconcile.ReconcilePlanner;
-import io.acko.domain.spec.ClusterKey;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Wires the operator to a real API server and real Aerospike nodes. */
 public final class OperatorModule extends AbstractModule {
   /** The operator version. It is part of the circuit breaker's input hash. */
   public static final String VERSION = "0.1.0";
+
+  /** Every request has a much shorter timeout, so only a reconcile that hangs reaches this one. */
+  private static final Duration RECONCILE_TIMEOUT = Duration.ofMinutes(5);
 
   private final OperatorSettings settings;
   private final String identity;
@@ -94,7 +96,6 @@ public final class OperatorModule extends AbstractModule {
         settings.kubeconfig(),
         Optional.empty(),
         Set.copyOf(settings.namespaces()),
-        settings.selector(),
         new KubernetesSettings.LeaseSettings(
             lease.namespace(),
             lease.name(),
@@ -134,13 +135,7 @@ public final class OperatorModule extends AbstractModule {
   VirtualThreadReconcileExecutor execution(
       TimeSource time, @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
     return new VirtualThreadReconcileExecutor(
-        time, requestsWait, settings.reconcileTimeout(), settings.shutdownGracePeriod());
-  }
-
-  @Provides
-  @Singleton
-  static Predicate<ClusterKey> shard(ClusterWatch watch) {
-    return watch::isSelected;
+        time, requestsWait, RECONCILE_TIMEOUT, settings.shutdownGracePeriod());
   }
 
   @Provides
@@ -156,7 +151,7 @@ public final class OperatorModule extends AbstractModule {
   @Provides
   @Singleton
   static LeaderGatedQueue leaderGatedQueue(ReconcileLoop loop, ClusterWatch watch) {
-    return new LeaderGatedQueue(loop, watch::isSelected);
+    return new LeaderGatedQueue(loop, watch::contains);
   }
 
   @Provides
