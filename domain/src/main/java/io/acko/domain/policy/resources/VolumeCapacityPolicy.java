@@ -24,7 +24,8 @@ public final class VolumeCapacityPolicy implements ReconcilePolicy {
             .filter(pvc -> !pvc.growsAtNextMount(observed, context.now()))
             .map(
                 pvc ->
-                    pvc.describeSize() + (context.spec().rack(pvc.rack()).isEmpty() ? REMOVED : ""))
+                    pvc.describeSize(observed)
+                        + (context.spec().rack(pvc.rack()).isEmpty() ? REMOVED : ""))
             .toList();
     return small.isEmpty()
         ? new PolicyResult.InSync()

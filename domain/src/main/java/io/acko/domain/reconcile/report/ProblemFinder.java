@@ -148,7 +148,9 @@ final class ProblemFinder {
         .map(
             pvc ->
                 new Problem(
-                    Reason.VOLUME_EXPANSION_FAILED, pvc.object().ref().name(), pvc.describeSize()))
+                    Reason.VOLUME_EXPANSION_FAILED,
+                    pvc.object().ref().name(),
+                    pvc.describeSize(observed)))
         .toList();
   }
 

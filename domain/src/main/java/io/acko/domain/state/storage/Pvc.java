@@ -201,13 +201,13 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
         .map(one -> one.text("message").orElse("the resize failed"));
   }
 
-  /** Describes the state of an expansion. */
-  public String describeSize() {
+  /** Describes an expansion by the size in the spec, which the request may not have yet. */
+  public String describeSize(ObservedCluster observed) {
     return "PVC %s has %s of %s%s"
         .formatted(
             object.ref().name(),
             capacity(),
-            requested(),
+            desiredSize(observed).orElse(requested()),
             resizeError().map(": "::concat).orElse(""));
   }
 

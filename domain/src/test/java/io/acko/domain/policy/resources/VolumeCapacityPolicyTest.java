@@ -44,6 +44,26 @@ class VolumeCapacityPolicyTest {
     assertThat(waits(cluster, "8G", "2Gi", "NodeResizeError", 9)).isTrue();
   }
 
+  @Test
+  void waitNamesTheSizeOfTheSpecBeforeThePvcRequestsIt() {
+    TestCluster cluster = TestCluster.stable(spec("2Gi", "1G"));
+    cluster.withPvcs();
+    ObservedObject pvc =
+        cluster.observed().object(ObjectNames.pvc("data", "demo-0-0")).orElseThrow();
+    JsonObject sizes =
+        Doc.of(
+            "{spec: {resources: {requests: {storage: 2Gi}}}, status: {capacity: {storage: 2Gi}}}");
+    ObservedCluster observed =
+        cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(sizes))).observed();
+    ClusterResource resource = observed.resource().withSpec(spec("10Gi", "8G").document());
+
+    PolicyResult result =
+        new VolumeCapacityPolicy()
+            .evaluate(new ReconcileContext(observed.withResource(resource), Clusters.NOON));
+
+    assertThat(result).asString().contains("PVC data-demo-0-0 has 2Gi of 10Gi");
+  }
+
   private static boolean waits(
       TestCluster cluster, String filesize, String capacity, String condition, int minutes) {
     cluster.withPvcs();
