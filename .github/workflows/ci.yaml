@@ -202,8 +202,17 @@ jobs:
           node_image: ${{ matrix.node }}
           cluster_name: kind
           wait: 5m
-      - name: Load the operator image
-        run: kind load image-archive target/release/image-amd64.tar
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: .ci/tools helm >>"$GITHUB_PATH"
+      - name: Install the operator as the quick start does
+        run: bootstrap/bin/install-local --image-archive target/release/image-amd64.tar
+      - name: Install the Python client for the program in the documentation
+        run: |
+          python3 -m venv "$RUNNER_TEMP/python"
+          "$RUNNER_TEMP/python/bin/pip" install --only-binary :all: aerospike==19.3.0
+          echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
       # Clients then connect to the pods directly, as an application in the cluster does.
       - name: Route pod addresses to the node
         run: |

@@ -124,16 +124,18 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Build the operator image
-        run: mvn -pl bootstrap -am -DskipTests package jib:buildTar
       - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with:
           version: v0.33.0
           node_image: kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5
           cluster_name: kind
           wait: 5m
-      - name: Load the operator image
-        run: kind load image-archive bootstrap/target/acko-image.tar
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: .ci/tools helm >>"$GITHUB_PATH"
+      - name: Build and install the operator as the quick start does
+        run: bootstrap/bin/install-local
       - name: Route pod addresses to the node
         run: |
           node=$(docker inspect --format '{{.NetworkSettings.Networks.kind.IPAddress}}' kind-control-plane)

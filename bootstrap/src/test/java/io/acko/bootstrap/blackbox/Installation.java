@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 import org.testcontainers.k3s.K3sContainer;
 
 /**
- * The Kubernetes cluster in {@code KUBECONFIG}, or else K3s, with the operator installed as the
- * guide describes. The operator stays installed, because deleting its CRDs would delete every
- * Aerospike cluster.
+ * The Kubernetes cluster in {@code KUBECONFIG}, or else K3s, with an operator: the Helm release
+ * that {@code bin/install-local} has installed, or else the manifests in {@code deploy}. The
+ * operator stays installed, because deleting its CRDs would delete every Aerospike cluster.
  */
 final class Installation implements AutoCloseable {
   private static final Path DEPLOY = Path.of("deploy");
@@ -51,15 +51,17 @@ final class Installation implements AutoCloseable {
         k3s.map(container -> Config.fromKubeconfig(container.getKubeConfigYaml()))
             .orElseGet(() -> Config.autoConfigure(null));
     client = new KubernetesClientBuilder().withConfig(config).build();
-    operator = install();
+    operator = helmRelease().orElseGet(this::install);
     awaitOperator();
     boolean direct =
         !Boolean.getBoolean("e2e.port-forward")
             && PortForwardProxy.isRoutable(operatorPods().getFirst());
     proxy = direct ? Optional.empty() : Optional.of(new PortForwardProxy(client));
     System.out.printf(
-        "The operator runs on %s. Clients connect %s.%n",
-        client.getMasterUrl(), direct ? "to pod IPs" : "through port forwarding");
+        "The operator is the Deployment %s on %s. Clients connect %s.%n",
+        operator.getMetadata().getName(),
+        client.getMasterUrl(),
+        direct ? "to pod IPs" : "through port forwarding");
   }
 
   KubernetesClient client() {
@@ -88,6 +90,19 @@ final class Installation implements AutoCloseable {
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }
+  }
+
+  /** A second operator beside the release would compete for its CRDs, Lease and clusters. */
+  private Optional<Deployment> helmRelease() {
+    Deployment release =
+        client.apps().deployments().inNamespace("acko-system").withName("acko").get();
+    if (release == null) {
+      return Optional.empty();
+    }
+    assertThat(System.getProperty("e2e.operator-image"))
+        .withFailMessage("e2e.operator-image cannot replace the image of the Helm release acko")
+        .isNull();
+    return Optional.of(release);
   }
 
   private Deployment install() {

@@ -9,25 +9,33 @@ import java.util.regex.Pattern;
 
 /** Reads the parts of the documentation that tests compare with the code. */
 public final class DocPages {
-  private static final Pattern SHELL_BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern YAML_BLOCK = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
   private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`");
 
   private DocPages() {}
 
   /** Returns the shell blocks of the quick start, in order. */
   public static List<String> quickStart() {
-    return matches(SHELL_BLOCK, "guide/quick-start.md");
+    return blocks("guide/quick-start.md", "sh");
   }
 
   /** Returns the manifest that the quick start tells the reader to save. */
   public static String quickStartCluster() {
-    return matches(YAML_BLOCK, "guide/quick-start.md").getFirst();
+    return blocks("guide/quick-start.md", "yaml").getFirst();
   }
 
   /** Returns the conditions, phases and reasons that the troubleshooting page names. */
   public static List<String> troubleshootingTerms() {
     return matches(NAMED, "reference/troubleshooting.md").stream().distinct().toList();
+  }
+
+  /** Returns the complete program that the connection guide shows in a language. */
+  public static String clientProgram(String language) {
+    return blocks("guide/connect.md", language).getFirst();
+  }
+
+  /** Returns the code blocks of a page in one language. The path is relative to {@code docs}. */
+  public static List<String> blocks(String page, String language) {
+    return matches(Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL), page);
   }
 
   private static List<String> matches(Pattern pattern, String page) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs programs in a minimal environment, without the build's tools. */
-final class Shell {
+public final class Shell {
   private static final int TIMEOUT_SECONDS = 120;
 
   private final Path folder;
@@ -16,14 +16,15 @@ final class Shell {
   /**
    * @param folder the working directory
    */
-  Shell(Path folder) {
+  public Shell(Path folder) {
     this.folder = folder;
   }
 
   /** The exit code and the merged standard output and error. */
-  record Result(int code, String out) {}
+  public record Result(int code, String out) {}
 
-  Result run(String... words) throws IOException, InterruptedException {
+  /** Runs a program, and fails if it does not end within two minutes. */
+  public Result run(String... words) throws IOException, InterruptedException {
     Path out = Files.createTempFile("acko-packaging", ".txt");
     try {
       ProcessBuilder builder =
