@@ -250,12 +250,12 @@ final class JobAttemptPolicy {
                     .filter(pod -> !hasEnded(pod))
                     .map(
                         pod ->
-                            "Waiting until pod %s of the former attempt is deleted. If its Kubernetes node is shut down, delete the pod with --force"
+                            "Waiting until pod %s of the previous Job is deleted. If its Kubernetes node is shut down, delete the pod with --force"
                                 .formatted(nameOf(pod))),
                 observed
                     .job()
                     .job()
-                    .map(_ -> "Waiting until Job " + name + " of the former attempt is deleted")
+                    .map(_ -> "Waiting until the previous Job " + name + " is deleted")
                     .stream())
             .findFirst();
     if (remaining.isPresent()) {

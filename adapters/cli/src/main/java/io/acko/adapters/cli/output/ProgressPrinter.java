@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.output;
 
+import io.acko.domain.status.Category;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -49,10 +50,13 @@ public final class ProgressPrinter {
                 .orElse("the operator has not written a status yet"));
   }
 
-  /** Returns the headline, with a summary for the waits that every restart has. */
+  /**
+   * Returns the headline, with a summary for the waits that every restart has. A warning about
+   * capacity can last for months and stops no change, so it does not replace the current step.
+   */
   public static String reason(ClusterStatus status) {
     Headline headline = Headline.of(status);
-    if (!headline.shown().isEmpty()) {
+    if (headline.shown().stream().anyMatch(problem -> !problem.is(Category.CAPACITY))) {
       return headline.text();
     }
     String whole = wholeReason(status);
