@@ -25,7 +25,7 @@ class TroubleshootingPageTest {
       ```
 
       Look up the condition, phase or reason below. A condition that only reports a problem is absent while there is none.
-      See also [Events](events.md), [Why a change waits](../guide/waiting-changes.md#why-a-change-waits) and
+      In an incident, start from [your symptom](../troubleshooting/README.md). See also [Events](events.md) and
       [Circuit breaker](../guide/circuit-breaker.md).
       """;
 
