@@ -57,10 +57,10 @@ class GitOpsHealthTest {
   private record Health(String flux, String argoCd) {}
 
   @Test
-  void guideShowsTheShippedChecks() {
+  void referenceShowsTheShippedChecks() {
     String file = DocPages.read(CHECKS);
 
-    assertThat(DocPages.read(Path.of("docs/guide/gitops.md")))
+    assertThat(DocPages.read(Path.of("docs/reference/gitops.md")))
         .contains("```yaml" + file.substring(file.indexOf("\ndata:\n")) + "```");
   }
 
