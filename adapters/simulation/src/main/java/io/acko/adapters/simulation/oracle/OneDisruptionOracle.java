@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
@@ -17,25 +18,28 @@ import java.util.TreeSet;
 /**
  * Checks that the operator disrupts a ready pod only after the previous one is ready again or
  * permanently removed. Hibernation is exempt. A batch has the requested size, up to the replication
- * factor minus one. {@code maxIgnorablePods} excludes a pod that is still unscheduled after a drain
- * or a repair. A pod without a PVC that has not started counts as removed once the spec no longer
- * has it, because its StatefulSet must remove the later pods first (ADR 0020).
+ * factor of the running servers minus one. {@code maxIgnorablePods} excludes a pod that is still
+ * unscheduled after a drain or a repair. A pod without a PVC that has not started counts as removed
+ * once the spec no longer has it, because its StatefulSet must remove the later pods first (ADR
+ * 0020).
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
+  private final Mesh mesh;
   private final OracleViolations violations;
   private final Map<String, String> disrupted = new TreeMap<>();
   private final Set<String> existing = new TreeSet<>();
   private final Set<String> repaired = new TreeSet<>();
   private boolean ignoresPods;
 
-  /** The largest batch that a spec has allowed since no pod was disrupted. */
+  /** The largest batch that a spec has requested since no pod was disrupted. */
   private int maxBatch = 1;
 
   private final HibernationTracker hibernation = new HibernationTracker();
 
-  public OneDisruptionOracle(ObjectStore store, OracleViolations violations) {
+  public OneDisruptionOracle(ObjectStore store, Mesh mesh, OracleViolations violations) {
     this.store = store;
+    this.mesh = mesh;
     this.violations = violations;
   }
 
@@ -120,7 +124,7 @@ public final class OneDisruptionOracle implements Oracle {
                     || isIgnorable(other)
                     || isEmptySurplus(other))
         .forEach(other -> disrupted.remove(other.key().toString()));
-    if (disrupted.size() >= maxBatch && !disrupted.containsKey(pod)) {
+    if (disrupted.size() >= Math.min(maxBatch, toleratedStops()) && !disrupted.containsKey(pod)) {
       violations.report(
           this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");
     }
@@ -145,12 +149,18 @@ public final class OneDisruptionOracle implements Oracle {
             .restartBatch()
             .map(batch -> batch.of(ClusterSpec.MAX_SIZE))
             .orElse(1);
-    int tolerated =
-        spec.map("aerospikeConfig").list("namespaces").maps().stream()
-            .mapToInt(namespace -> namespace.integer("replication-factor").orElse(2) - 1)
+    return Math.max(1, requested);
+  }
+
+  /** The factor in the spec may not be in effect: a factor of 1 is set only after a rollout. */
+  private long toleratedStops() {
+    long factor =
+        mesh.running().stream()
+            .flatMap(server -> server.namespaces().stream())
+            .mapToLong(data -> data.node().setting(data.namespace(), "replication-factor"))
             .min()
             .orElse(1);
-    return Math.max(1, Math.min(requested, tolerated));
+    return Math.max(1, factor - 1);
   }
 
   private static Optional<Integer> replicas(StoredObject set) {

@@ -16,6 +16,7 @@ class PastFailuresTest {
   @ParameterizedTest(name = "{1} {2}: {0}")
   @CsvSource({
     "a limit is raised twice during a rollout, routine, 25",
+    "a batch restarts while a lower factor waits, durability, 961",
     "an isolated server misses a query, chaos, 1000662",
     "a rebalance drops replicas before the status is written, short, 1001340",
     "an nsup cycle precedes the rebalance to a lower factor, short, 1001391",
