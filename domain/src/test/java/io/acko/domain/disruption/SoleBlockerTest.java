@@ -63,6 +63,21 @@ class SoleBlockerTest {
     assertBlockedOnlyBy(SafetyCheck.HOLD_PREPARED, cluster, RESTART);
   }
 
+  /** The forecast needs the counts too, but only those of the namespaces in the spec. */
+  @Test
+  void scaleDownWaitsForTheRecordCountOfARemovedNamespace() {
+    JsonObject renamed =
+        Doc.of(
+            "{aerospikeConfig: {namespaces: [{name: other, storage-engine: {type: memory, data-size: 1G}}]}}");
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.withUnappliedSpec(ClusterSpec.read(Clusters.spec(2).document().overlaidBy(renamed)));
+    cluster.allowDataLoss("test");
+    cluster.pod(OTHER).responses().set("namespace/test/master_objects", "unknown");
+
+    assertBlockedOnlyBy(
+        SafetyCheck.RECORDS_COUNTED, cluster, DisruptionRequest.scaleDown("demo-0", 3, TARGET));
+  }
+
   @Test
   void healthySingleNodeIsNotRepaired() {
     TestCluster cluster = TestCluster.stable(1);
