@@ -194,21 +194,29 @@ public final class StatusCalculator {
   }
 
   /**
-   * While a new cluster has no ready pod, the end of a migration is a minor change, because the
-   * next server that joins starts another one. The start of a migration is never delayed.
+   * Until a new cluster is complete, the end of a migration is a minor change, because the next
+   * server that joins starts another one. The start of a migration is never delayed.
    */
   private static ClusterStatus withoutInterimMigrationEnd(
       ClusterStatus before, ClusterStatus next) {
-    if (next.appliedSpec().isPresent() || next.size() > 0) {
+    Optional<Condition> migrating =
+        before
+            .condition(ConditionType.MIGRATION_COMPLETE)
+            .filter(stored -> stored.status() == Condition.Status.FALSE);
+    if (next.appliedSpec().isPresent()
+        || migrating.isEmpty()
+        || next.trueCondition(ConditionType.MIGRATION_COMPLETE).isEmpty()) {
       return next;
     }
     SortedMap<ConditionType, Condition> conditions = new TreeMap<>(next.conditions());
-    before
-        .condition(ConditionType.MIGRATION_COMPLETE)
-        .filter(stored -> stored.status() == Condition.Status.FALSE)
-        .filter(stored -> next.trueCondition(stored.type()).isPresent())
-        .ifPresent(stored -> conditions.put(stored.type(), stored));
-    return next.toBuilder().conditions(conditions).build();
+    conditions.put(ConditionType.MIGRATION_COMPLETE, migrating.get());
+    boolean onlyTheWaitEnded =
+        before.phase().equals(Optional.of(ClusterPhase.WAITING_FOR_MIGRATION))
+            && next.phase().equals(Optional.of(ClusterPhase.IN_PROGRESS));
+    return next.toBuilder()
+        .conditions(conditions)
+        .phase(onlyTheWaitEnded ? before.phase() : next.phase())
+        .build();
   }
 
   private static boolean differsInFigures(ClusterStatus before, ClusterStatus next) {

@@ -23,6 +23,7 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodStatus;
 import java.time.Duration;
@@ -91,6 +92,29 @@ class StatusCalculatorTest {
         .isZero();
     assertThat(StatusCalculator.debounce(before, compose(Clusters.withPods(stable(), 3, 2)), soon))
         .isZero();
+  }
+
+  @Test
+  void delaysTheEndOfAMigrationOnlyUntilTheClusterIsComplete() {
+    ObservedCluster forming =
+        Clusters.withPods(stable(), 3, 2).withNodes(stable().aerospike().nodes());
+    ObservedCluster withMigration =
+        forming.withNodes(
+            withStatistics("migrate_partitions_remaining=0", "migrate_partitions_remaining=9")
+                .aerospike()
+                .nodes());
+    ClusterStatus migrating = compose(withMigration);
+    ClusterStatus migrated = compose(forming);
+    StatusInput soon = result(forming, Duration.ofSeconds(2));
+
+    assertThat(migrated.trueCondition(ConditionType.MIGRATION_COMPLETE)).isPresent();
+    assertThat(StatusCalculator.debounce(migrating, migrated, soon)).isPositive();
+    assertThat(StatusCalculator.debounce(migrated, migrating, soon)).isZero();
+    assertThat(StatusCalculator.debounce(applied(migrating), applied(migrated), soon)).isZero();
+  }
+
+  private ClusterStatus applied(ClusterStatus status) {
+    return status.toBuilder().appliedSpec(compose(stable()).appliedSpec()).build();
   }
 
   @Test

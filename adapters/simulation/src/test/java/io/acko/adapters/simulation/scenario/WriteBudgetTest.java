@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Limits the API server writes for creating a cluster. */
 class WriteBudgetTest {
-  /** Usually 12 or 13; more if the servers join one by one, because each migration is reported. */
+  /** Usually 11 or 12; more if the servers join one by one, because each migration is reported. */
   private static final int MAX_WRITES = 14;
 
   @Test
