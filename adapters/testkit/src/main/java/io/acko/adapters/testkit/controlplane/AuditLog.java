@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,7 +28,7 @@ public final class AuditLog {
     this.get = get;
   }
 
-  /** A position in the log. */
+  /** A position in the log, in bytes. It can be within a line that was still being written. */
   public record Mark(long position) {}
 
   /** The raw text of the log. */
@@ -47,14 +48,18 @@ public final class AuditLog {
   /** Returns the requests logged after the mark, oldest first. */
   public List<AuditEntry> entriesAfter(Mark mark) {
     catchUp();
-    String text = content.from(mark.position());
-    return text.substring(0, text.lastIndexOf('\n') + 1)
-        .lines()
+    return completeLinesFrom(mark.position())
         .filter(line -> !line.isBlank() && !line.contains(PROBE))
         .map(AuditLog::parse)
         .filter(event -> event.path("stage").asString("").equals("ResponseComplete"))
         .map(AuditLog::entry)
         .toList();
+  }
+
+  /** A reader can see part of a line that the API server is writing, at either end of the text. */
+  private Stream<String> completeLinesFrom(long position) {
+    String text = position == 0 ? "\n" + content.from(0) : content.from(position - 1);
+    return text.substring(0, text.lastIndexOf('\n') + 1).lines().skip(1);
   }
 
   private void catchUp() {
