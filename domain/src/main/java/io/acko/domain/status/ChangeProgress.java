@@ -39,12 +39,15 @@ public record ChangeProgress(
     }
   }
 
-  /** Rounds an estimate up to 5 seconds, or from two minutes on to the nearest minute. */
+  /**
+   * Rounds an estimate up to 5 seconds, or from two minutes on to a minute. Estimates tend to be
+   * too short, because the first partitions migrate fastest.
+   */
   public static Duration rounded(Duration estimate) {
     return estimate.compareTo(SHOWN_IN_SECONDS) < 0
         ? Duration.ofSeconds(
             Math.max(1, Math.ceilDiv(estimate.toSeconds(), SECONDS_STEP)) * SECONDS_STEP)
-        : Duration.ofMinutes(estimate.plusSeconds(30).toMinutes());
+        : Duration.ofMinutes(Math.ceilDiv(estimate.toSeconds(), Duration.ofMinutes(1).toSeconds()));
   }
 
   /** Returns a text such as {@code pod 2 of 3, 1840 partitions, about 45s left}. */
