@@ -13,20 +13,29 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.failure.ReadResult;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Copies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
  * Checks that a machine or zone whose loss the status calls harmless has the last replica of no
  * acknowledged record. It also checks the number of complete copies and the pods that must not be
- * stopped. A status is judged only if no server has changed since shortly before its reconcile.
+ * stopped. A status is judged only if no server has changed since shortly before its reconcile. Its
+ * count cannot include a record that is only on a new pod whose start the cache does not show yet.
  */
 public final class FaultToleranceOracle implements Oracle, MeshListener {
   /** How long the other servers can take to notice a change (server 8.1.2: up to 2.9 s). */
@@ -40,6 +49,11 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   private final OracleViolations violations;
   private Instant reconcileStart = Instant.EPOCH;
   private Instant lastChange = Instant.EPOCH;
+
+  /**
+   * The pods whose start the current reconcile can know of: from its cache, or as former members.
+   */
+  private final Set<Uid> knownToHaveStarted = new TreeSet<>(Comparator.comparing(Uid::text));
 
   public FaultToleranceOracle(
       SimulationEngine engine,
@@ -59,6 +73,22 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   @Override
   public void onReconcileStart(ClusterKey key) {
     reconcileStart = engine.now();
+  }
+
+  @Override
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (!(response instanceof IoResponse.Observed(ReadResult.Found(var view)))) {
+      return;
+    }
+    knownToHaveStarted.clear();
+    view.pods().stream()
+        .filter(pod -> pod.server() != ServerContainerState.ABSENT)
+        .forEach(pod -> knownToHaveStarted.add(pod.uid()));
+    view.status()
+        .operatorState()
+        .disruption()
+        .lastStable()
+        .ifPresent(stable -> knownToHaveStarted.addAll(stable.pods().values()));
   }
 
   @Override
@@ -108,12 +138,16 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
 
   private void checkCopies(Copies.Counted claim) {
     Map<String, NodeNamespace> running = new TreeMap<>();
+    Set<String> unseen = new TreeSet<>();
     for (StoredObject pod : store.list(Kinds.POD)) {
       aerospike
           .server(pod.key())
           .filter(Server::isRunning)
           .flatMap(server -> server.nodeNamespace(client.namespace()))
           .ifPresent(data -> running.put(pod.key().name(), data));
+      if (!knownToHaveStarted.contains(pod.uid())) {
+        unseen.add(pod.key().name());
+      }
     }
     Map<String, List<String>> holders = new TreeMap<>();
     running.forEach(
@@ -121,6 +155,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
             client
                 .currentIn(data)
                 .forEach(key -> holders.computeIfAbsent(key, _ -> new ArrayList<>()).add(pod)));
+    holders.values().removeIf(unseen::containsAll);
     holders.forEach(
         (key, pods) -> {
           if (pods.size() >= claim.complete()
