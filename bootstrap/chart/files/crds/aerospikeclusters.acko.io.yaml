@@ -5133,8 +5133,8 @@ spec:
                                           size:
                                             description: "Requested size, for example\
                                               \ 10Gi. An increase expands every PVC\
-                                              \ if the StorageClass allows it. A decrease\
-                                              \ is rejected."
+                                              \ if the StorageClass allows it. After\
+                                              \ a decrease, a PVC keeps its capacity."
                                             maxLength: 4096
                                             type: "string"
                                           storageClass:
@@ -5695,7 +5695,8 @@ spec:
                                 size:
                                   description: "Requested size, for example 10Gi.\
                                     \ An increase expands every PVC if the StorageClass\
-                                    \ allows it. A decrease is rejected."
+                                    \ allows it. After a decrease, a PVC keeps its\
+                                    \ capacity."
                                   maxLength: 4096
                                   type: "string"
                                 storageClass:

@@ -84,8 +84,8 @@ record AdmissionResults(AdmissionResult admission, AdmissionResult before) {
         : List.of();
   }
 
-  boolean rejects(String rule) {
-    return denials().stream().anyMatch(one -> one.rule().equals(rule));
+  boolean warns(String rule) {
+    return admission.warnings().stream().anyMatch(one -> one.rule().equals(rule));
   }
 
   /**

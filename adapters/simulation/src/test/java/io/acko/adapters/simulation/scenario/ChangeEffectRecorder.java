@@ -26,6 +26,7 @@ final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListen
   private boolean sentCommands;
   private boolean templates;
   private boolean objects;
+  private boolean patchedPods;
 
   ChangeEffectRecorder(SimulationEnvironment env) {
     this.env = env;
@@ -38,6 +39,7 @@ final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListen
 
   @Override
   public void changed(StoreChange change) {
+    patchedPods |= change.by() == StoreWriter.OPERATOR && change.isOfDatabasePod();
     if (change.by() != StoreWriter.OPERATOR
         || change.isOf(Kinds.CLUSTER)
         || change.isOf(Kinds.EVENT)
@@ -82,7 +84,7 @@ final class ChangeEffectRecorder implements StoreChange.Listener, OperatorListen
     if (sentCommands) {
       return ObservedEffect.DYNAMIC_CONFIG;
     }
-    if (templates) {
+    if (templates && !patchedPods) {
       return ObservedEffect.NEXT_POD;
     }
     if (objects) {

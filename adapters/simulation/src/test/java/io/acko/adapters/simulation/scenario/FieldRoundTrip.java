@@ -25,7 +25,7 @@ final class FieldRoundTrip {
   private static final Duration TIMEOUT = Duration.ofMinutes(45);
   private static final int TRACE_KEPT = 200;
   private static final String OVERRIDES = "spec.overrides";
-  private static final String IRREVERSIBLE_RULE = "claim-changed";
+  private static final String IRREVERSIBLE_RULE = "claim-size-reduced";
 
   private static final Set<ClusterPhase> UP_TO_DATE =
       EnumSet.of(ClusterPhase.COMPLETED, ClusterPhase.HIBERNATED);
@@ -108,7 +108,7 @@ final class FieldRoundTrip {
     }
   }
 
-  /** Checks an irreversible change: the revert is rejected, restarts no pod, and can be undone. */
+  /** Checks an irreversible change: the revert causes only a warning, and can be undone. */
   private void stay(List<String> claims) {
     if (requests().equals(claims)) {
       problems.add("no PVC was resized: " + claims);
@@ -116,16 +116,12 @@ final class FieldRoundTrip {
     List<String> there = ClusterSnapshot.of(env);
     ChangeEffectRecorder duringRevert = new ChangeEffectRecorder(env);
     revert();
-    env.engine().run(STABLE);
-    boolean rejected =
-        status().breaker().state() instanceof BreakerOpenState open
-            && open.cause() == BreakerOpenCause.PERMANENT_ERROR
-            && open.message().contains(IRREVERSIBLE_RULE);
-    if (!rejected || duringRevert.effect() != ObservedEffect.STATUS) {
-      problems.add("the revert was not simply rejected: " + duringRevert.effect() + " " + status());
+    if (!stabilizes() || duringRevert.effect() != ObservedEffect.NOTHING) {
+      problems.add(
+          "the revert had an effect: " + duringRevert.effect() + ", " + status().phaseReason());
     }
-    if (!isOfTemplate() && !AdmissionResults.ofRevert(variation).rejects(IRREVERSIBLE_RULE)) {
-      problems.add("the webhook accepts the revert");
+    if (!isOfTemplate() && !AdmissionResults.ofRevert(variation).warns(IRREVERSIBLE_RULE)) {
+      problems.add("the webhook does not warn of the revert");
     }
     change();
     requireLike(there, "after reapplying the change");

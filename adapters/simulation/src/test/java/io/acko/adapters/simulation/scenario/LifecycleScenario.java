@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.scenario.driver.FieldVariation;
 import io.acko.adapters.simulation.scenario.driver.InitialSpec;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,8 @@ final class LifecycleScenario {
     restartAllBesideAPodThatDoesNotStart(size + 1);
     env.writeRejections().reject(Kinds.STATEFUL_SET, ApiFault.serverError(), MANY);
     want("spec.podSpec.metadata.labels", JsonObject.build().put("day", "second").build());
+    env.engine().run(LONG);
+    want("spec.size", JsonValue.of(ClusterSpec.MAX_SIZE + 1));
     env.engine().run(LONG);
     want("spec.size", JsonValue.of(size));
     env.engine().run(WHILE);

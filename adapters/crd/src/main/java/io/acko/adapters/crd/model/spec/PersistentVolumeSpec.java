@@ -21,7 +21,7 @@ record PersistentVolumeSpec(
         @Nullable String volumeMode,
     @JsonPropertyDescription(
             "Requested size, for example 10Gi. An increase expands every PVC if the "
-                + "StorageClass allows it. A decrease is rejected.")
+                + "StorageClass allows it. After a decrease, a PVC keeps its capacity.")
         @Required
         @Nullable String size,
     @JsonPropertyDescription("Access modes. Defaults to ReadWriteOnce. Immutable.")

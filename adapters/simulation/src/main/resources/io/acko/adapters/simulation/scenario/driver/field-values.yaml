@@ -82,6 +82,9 @@ scenes:
     like: plain
     spec:
       rackConfig: {racks: [{id: 1}, {id: 2}]}
+  even-racks:
+    like: racks
+    spec: {size: 4}
   batches:
     like: plain
     spec:
@@ -258,7 +261,7 @@ values:
 
   cluster.spec.image: {to: ["aerospike:ce-8.1.1.2"]}
   cluster.spec.k8sNodeBlockList: {to: [[host-a]]}
-  cluster.spec.lifecycle.cacheNamespaces: {to: [[absent]]}
+  cluster.spec.lifecycle.cacheNamespaces: {to: [[test]]}
   cluster.spec.lifecycle.hibernated: {to: [true], scene: storage}
   cluster.spec.lifecycle.onPlannedRestart: {to: [Refill], scene: storage}
   cluster.spec.lifecycle.preflight: {to: [false]}
@@ -303,6 +306,7 @@ values:
 
   cluster.spec.rackConfig.maxIgnorablePods: {scene: batches, to: [1, "40%"]}
   cluster.spec.rackConfig.namespaces: {to: [[test]]}
+  cluster.spec.rackConfig.replicaPlacement: {scene: even-racks}
   cluster.spec.rackConfig.rollingUpdateBatchSize: {scene: batches, to: [2, "50%"]}
   cluster.spec.rackConfig.racks[].aerospikeConfig: {to: [{service: {proto-fd-idle-ms: 70000}}]}
   cluster.spec.rackConfig.racks[].id: {to: [3], at: "spec.rackConfig.racks[2].id"}
