@@ -15,7 +15,7 @@ final class TimingChecks {
     ClusterResource resource = context.observed().resource();
     return resource.status().observedGeneration() == resource.generation()
         ? List.of()
-        : List.of("status.observedGeneration is behind metadata.generation");
+        : List.of("the operator is still recording the new spec");
   }
 
   static List<String> checkNoOtherDisruption(SafetyContext context) {
