@@ -602,6 +602,17 @@ public final class TestCluster {
     return this;
   }
 
+  /** Lowers the replica count as the operator does, whose stable snapshot then lacks that pod. */
+  public TestCluster scaledDownTo(String set, int count) {
+    StableClusterSnapshot before = operatorState().disruption().lastStable().orElseThrow();
+    SortedMap<String, Uid> members = new TreeMap<>(before.pods());
+    members.remove(set + "-" + count);
+    StableClusterSnapshot after =
+        new StableClusterSnapshot(before.clusterKey(), members, before.since(), before.storage());
+    return replicas(set, count)
+        .operatorState(operatorState().withDisruption(state -> state.withStable(after)));
+  }
+
   public TestCluster annotate(String name, String value) {
     annotations.put(name, value);
     return this;

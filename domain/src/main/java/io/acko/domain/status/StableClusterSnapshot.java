@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.SortedMap;
@@ -26,6 +27,16 @@ public record StableClusterSnapshot(
 
   public StableClusterSnapshot {
     pods = ImmutableSortedMap.copyOf(pods);
+  }
+
+  /** Returns the smallest replica count with which a StatefulSet has all of its members. */
+  public int replicasOf(String statefulSet) {
+    for (int replicas = ClusterSpec.MAX_SIZE; replicas > 0; replicas--) {
+      if (pods.containsKey(statefulSet + "-" + (replicas - 1))) {
+        return replicas;
+      }
+    }
+    return 0;
   }
 
   /** Returns whether both have the same cluster key and pods. */

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -58,6 +59,14 @@ public final class NodeLossChecks {
                 namespace,
                 replicas.map(String::valueOf).orElse("an unknown number of"),
                 String.join(", ", lost)));
+  }
+
+  /** Returns whether {@link #tooManyLost} applies to a namespace whose loss is not accepted. */
+  static boolean mayHaveLostAllReplicas(SafetyContext context) {
+    return new ServerConfig(context.spec().aerospikeConfig())
+        .namespaceNames().stream()
+            .filter(name -> !context.dataLossOverride().covers(name))
+            .anyMatch(name -> tooManyLost(context, name).isPresent());
   }
 
   /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */

@@ -157,6 +157,7 @@ final class PodChecks {
 
   static List<String> checkOtherPodsReady(SafetyContext context) {
     List<String> failures = new ArrayList<>(deletedRacks(context));
+    failures.addAll(manualScaleDowns(context));
     for (String name : context.members()) {
       Optional<ObservedPod> pod = context.pod(name);
       if (pod.isEmpty()) {
@@ -188,6 +189,23 @@ final class PodChecks {
         .filter(rack -> context.topology().forRack(rack).isEmpty())
         .filter(rack -> stable.get().pods().containsKey(names.pod(rack, 0)))
         .map(rack -> "StatefulSet " + names.statefulSet(rack).name() + " was deleted with its pods")
+        .toList();
+  }
+
+  /**
+   * The remaining nodes look stable even if the only replicas were scaled down with their pods.
+   * Without this check, those PVCs would then count as stale, for example in a paused cluster.
+   */
+  private static List<String> manualScaleDowns(SafetyContext context) {
+    return context.topology().scaledDownManually().stream()
+        .filter(_ -> NodeLossChecks.mayHaveLostAllReplicas(context))
+        .map(
+            set ->
+                "StatefulSet "
+                    + set.name()
+                    + " was scaled down manually, and must have "
+                    + set.retainedReplicas()
+                    + " replicas again")
         .toList();
   }
 

@@ -87,8 +87,7 @@ public final class DeferredFactors {
         || topology.statefulSets().stream()
             .anyMatch(
                 set ->
-                    set.replicasIncludingHibernated() > set.target()
-                        || needsRestart(context.observed(), set));
+                    set.retainedReplicas() > set.target() || needsRestart(context.observed(), set));
   }
 
   /** Compares with the spec, which the StatefulSet may not have yet. */

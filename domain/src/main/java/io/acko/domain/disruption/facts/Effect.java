@@ -87,7 +87,8 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
             && (facts.data() != PodFacts.Data.UNKNOWN || cluster.allowsTotalDataLoss());
     boolean harmless =
         switch (facts.membership()) {
-          case ORPHAN, REFUSED -> true;
+          case ORPHAN -> true;
+          case REFUSED -> facts.data() == PodFacts.Data.NONE;
           case NEVER_JOINED, STOPPED ->
               !cluster.hasLostVolume(pod) && EphemeralStorage.volumesAtRisk(others, pod).isEmpty();
           case ISOLATED, UNREADY, MEMBER -> false;

@@ -30,25 +30,20 @@ public final class OrphanNodes {
   }
 
   /**
-   * Returns whether the pod runs a node that has no partition map and no records, and cannot join
-   * because the cluster has its maximum size; false if any required value is unknown.
+   * Returns whether the pod runs a node that has no partition map, and cannot join because the
+   * cluster has its maximum size; false if any required value is unknown.
    */
-  public static boolean isEmptyExcessNode(ObservedCluster observed, String pod) {
-    return observed.node(pod).known().filter(OrphanNodes::holdsNothing).isPresent()
+  public static boolean isExcessNode(ObservedCluster observed, String pod) {
+    return observed
+            .node(pod)
+            .flatMap(node -> node.migrations().partitionGeneration())
+            .map(generation -> generation < 0)
+            .is(true)
         && observed.servers().stream()
                 .flatMap(other -> observed.node(other.pod()).known().stream())
                 .filter(other -> other.membership().size().is(ClusterSpec.MAX_SIZE))
                 .count()
             == ClusterSpec.MAX_SIZE;
-  }
-
-  private static boolean holdsNothing(AerospikeNodeInfo node) {
-    return node.migrations().partitionGeneration().map(generation -> generation < 0).is(true)
-        && node.namespaces()
-            .map(
-                all ->
-                    !all.isEmpty() && all.values().stream().allMatch(one -> one.objects().is(0L)))
-            .is(true);
   }
 
   /** Every node reports the values of an orphan for the first seconds after its start. */

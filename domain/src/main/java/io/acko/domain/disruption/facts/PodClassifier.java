@@ -2,6 +2,7 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.disruption.facts.PodFacts.Data;
 import io.acko.domain.disruption.facts.PodFacts.Membership;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -37,7 +38,7 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
           ? Membership.NEVER_JOINED
           : Membership.STOPPED;
     }
-    if (server == ServerContainerState.RUNNING && OrphanNodes.isEmptyExcessNode(observed, pod)) {
+    if (server == ServerContainerState.RUNNING && OrphanNodes.isExcessNode(observed, pod)) {
       return Membership.REFUSED;
     }
     if (OrphanNodes.isOrphan(observed, pod)) {
@@ -50,7 +51,7 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
   }
 
   private Data data(String pod, ServerContainerState server, Membership membership) {
-    if (membership == Membership.REFUSED
+    if ((membership == Membership.REFUSED && reportsNoRecords(pod))
         || (server == ServerContainerState.ABSENT && hasEmptyVolumes(pod, membership))) {
       return Data.NONE;
     }
@@ -58,6 +59,14 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
     return server.isKnownToBeDown() || observed.node(pod).known().isPresent()
         ? Data.STORED
         : Data.UNKNOWN;
+  }
+
+  private boolean reportsNoRecords(String pod) {
+    return observed
+        .node(pod)
+        .flatMap(AerospikeNodeInfo::namespaces)
+        .map(all -> !all.isEmpty() && all.values().stream().allMatch(one -> one.objects().is(0L)))
+        .is(true);
   }
 
   private boolean hasEmptyVolumes(String pod, Membership membership) {

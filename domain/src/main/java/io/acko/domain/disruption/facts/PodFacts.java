@@ -12,7 +12,7 @@ public record PodFacts(Membership membership, Data data, boolean desired) {
     NEVER_JOINED,
     /** No server runs in the pod, or the pod does not exist. */
     STOPPED,
-    /** The server is empty, and a cluster of the maximum size does not admit it. */
+    /** The server owns no partitions, and a cluster of the maximum size does not admit it. */
     REFUSED,
     /** The server owns no partitions and cannot join: see {@link OrphanNodes}. */
     ORPHAN,
@@ -36,7 +36,8 @@ public record PodFacts(Membership membership, Data data, boolean desired) {
 
   /** Returns whether the cluster has not admitted this pod. An earlier one may have joined. */
   public boolean isNew() {
-    return membership == Membership.NEVER_JOINED || membership == Membership.REFUSED;
+    return membership == Membership.NEVER_JOINED
+        || (membership == Membership.REFUSED && data == Data.NONE);
   }
 
   /** Returns whether a scale-down will remove the pod and lose no data with it. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The cluster as the safety checks see it: one observation, the stored history and the facts about
  * each pod. {@link #with} adds the effect to judge, without classifying the pods again.
  *
- * @param ignored pods that never started and are excluded from the checks
+ * @param ignored pods that are outside the cluster and are excluded from the checks
  * @param members the pods that must form one cluster
  * @param nodes the info responses of the members that responded
  */
@@ -67,7 +67,7 @@ public record SafetyContext(
 
   /** Returns the same cluster with an effect to judge. */
   public SafetyContext with(Effect next) {
-    Set<String> absent = ignorable(next.pods());
+    Set<String> absent = ignorable(next);
     List<String> expected =
         topology.pods().stream()
             .filter(pod -> !absent.contains(pod))
@@ -117,7 +117,8 @@ public record SafetyContext(
    * data are ignored without that limit, or each would block the removal of the others. Pods that
    * will stay are subject to it, because scale-up comes before scale-down.
    */
-  private Set<String> ignorable(List<String> targets) {
+  private Set<String> ignorable(Effect next) {
+    List<String> targets = next.pods();
     Set<String> ignorable = new TreeSet<>();
     topology.pods().stream()
         .filter(pod -> !targets.contains(pod) && facts(pod).isEmptySurplus())
@@ -128,12 +129,30 @@ public record SafetyContext(
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
+    // Only a removal lets the pod join. After a restart, its target would be refused instead.
+    if (next.equals(Effect.NONE) || next.returns() == Effect.Returns.NEVER) {
+      displacedPod().ifPresent(ignorable::add);
+    }
     // These pods hold no data, and cannot exist before an earlier pod is restarted.
     observed.pods().stream()
         .flatMap(pod -> OrderedPodCreation.podsBlockedBy(observed, pod).stream())
         .filter(pod -> !targets.contains(pod) && facts(pod).isNew())
         .forEach(ignorable::add);
     return ignorable;
+  }
+
+  /**
+   * Returns a desired pod that can join only after a surplus pod has left the full cluster. Empty
+   * if there are several, because together they may hold all replicas of a record.
+   */
+  public Optional<String> displacedPod() {
+    List<String> refused =
+        pods.keySet().stream()
+            .filter(
+                pod ->
+                    facts(pod).desired() && facts(pod).membership() == PodFacts.Membership.REFUSED)
+            .toList();
+    return refused.size() == 1 ? Optional.of(refused.getFirst()) : Optional.empty();
   }
 
   /**

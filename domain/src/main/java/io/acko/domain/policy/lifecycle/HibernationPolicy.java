@@ -98,9 +98,7 @@ public final class HibernationPolicy implements ReconcilePolicy {
   private static HibernationState snapshot(ReconcileContext context) {
     RackTopology topology = context.topology();
     TreeMap<String, Integer> replicas = new TreeMap<>();
-    topology
-        .statefulSets()
-        .forEach(set -> replicas.put(set.name(), set.replicasIncludingHibernated()));
+    topology.statefulSets().forEach(set -> replicas.put(set.name(), set.retainedReplicas()));
     TreeMap<String, Uid> memberPods = new TreeMap<>();
     context.observed().pods().stream()
         .filter(pod -> pod.isServerReady() && topology.pods().contains(pod.name()))

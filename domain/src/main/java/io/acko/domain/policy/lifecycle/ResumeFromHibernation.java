@@ -92,7 +92,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private static boolean isScaledUp(RackStatefulSet set) {
-    return set.replicas() >= set.replicasIncludingHibernated();
+    return set.replicas() >= set.retainedReplicas();
   }
 
   /**

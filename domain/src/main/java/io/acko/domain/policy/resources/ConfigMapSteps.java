@@ -80,7 +80,7 @@ final class ConfigMapSteps {
     List<String> pods =
         RackTopology.of(observed)
             .forRack(rack)
-            .map(RackStatefulSet::podsIncludingHibernated)
+            .map(RackStatefulSet::retainedPods)
             .orElse(List.of());
     return JsonObject.build()
         .putText(
@@ -92,7 +92,7 @@ final class ConfigMapSteps {
 
   private static List<String> existingPods(ReconcileContext context) {
     return context.topology().statefulSets().stream()
-        .flatMap(set -> set.podsIncludingHibernated().stream())
+        .flatMap(set -> set.retainedPods().stream())
         .toList();
   }
 
@@ -101,7 +101,7 @@ final class ConfigMapSteps {
     List<String> members =
         context.operatorState().disruption().lastStable().stream()
             .flatMap(stable -> stable.pods().keySet().stream())
-            .filter(context.topology().pods()::contains)
+            .filter(existingPods(context)::contains)
             .toList();
     ClusterSpec spec = context.spec();
     boolean addsPods =

@@ -122,10 +122,10 @@ public final class PvcPolicy implements ReconcilePolicy {
   /** Marks the stale PVCs that the user allows to be reused for wiping. */
   private static List<WriteStep> discard(ReconcileContext context, RackTopology topology) {
     return topology.statefulSets().stream()
-        .filter(set -> set.isObserved() && set.replicasIncludingHibernated() < set.target())
+        .filter(set -> set.isObserved() && set.retainedReplicas() < set.target())
         .flatMap(
             set ->
-                IntStream.range(set.replicasIncludingHibernated(), set.target())
+                IntStream.range(set.retainedReplicas(), set.target())
                     .filter(i -> context.observed().pod(set.name() + "-" + i).isEmpty())
                     .mapToObj(i -> StalePvcCheck.pvcsToWipe(context.observed(), rack(set), i)))
         .flatMap(discards -> discards.entrySet().stream())
@@ -171,10 +171,10 @@ public final class PvcPolicy implements ReconcilePolicy {
         && isScaledDown(spec, topology, pvc);
   }
 
-  /** Returns whether the pod was scaled down or its rack removed. Hibernated pods do not count. */
+  /** Returns whether the pod was scaled down or its rack removed. Retained pods do not count. */
   private static boolean isScaledDown(ClusterSpec spec, RackTopology topology, Pvc pvc) {
     Optional<RackStatefulSet> set = topology.forRack(pvc.rack());
-    return set.map(one -> one.isObserved() && pvc.ordinal() >= one.replicasIncludingHibernated())
+    return set.map(one -> one.isObserved() && pvc.ordinal() >= one.retainedReplicas())
         .orElseGet(() -> spec.rack(pvc.rack()).isEmpty());
   }
 

@@ -123,7 +123,7 @@ final class ServiceSteps {
     }
     for (RackStatefulSet set : context.topology().statefulSets()) {
       Optional<Integer> port = Optional.ofNullable(byRack.get(set.id()));
-      set.podsIncludingHibernated().forEach(pod -> port.ifPresent(known -> ports.put(pod, known)));
+      set.retainedPods().forEach(pod -> port.ifPresent(known -> ports.put(pod, known)));
     }
     List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     for (int i = 0; i < spec.racks().size(); i++) {

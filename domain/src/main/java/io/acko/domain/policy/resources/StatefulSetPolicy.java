@@ -23,6 +23,7 @@ import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedRacks;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    if (awaitsPdb(context)) {
+    if (awaitsPdb(context) || wouldRestoreFormerMember(context)) {
       return new PolicyResult.InSync();
     }
     List<WriteStep> steps = new ArrayList<>();
@@ -63,6 +64,17 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
             .filter(pdb -> PdbManifest.hasMinAvailable(pdb) && !PdbManifest.blocksEvictions(pdb))
             .isPresent()
         && ScaleUpCalculator.isDue(context.observed());
+  }
+
+  /**
+   * The topology follows the stored status. If this observation shows the cluster stable without a
+   * pod that was scaled down manually, the next reconcile finds its PVCs stale.
+   */
+  private static boolean wouldRestoreFormerMember(ReconcileContext context) {
+    Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
+    return stable.isPresent()
+        && context.topology().scaledDownManually().stream()
+            .anyMatch(set -> stable.get().replicasOf(set.name()) < set.retainedReplicas());
   }
 
   /**

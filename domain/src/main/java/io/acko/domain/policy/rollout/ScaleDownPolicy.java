@@ -105,7 +105,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
 
   /** The StatefulSet has 0 replicas, its controller has observed that, and no pod is left. */
   private static boolean isEmpty(ReconcileContext context, RackStatefulSet set) {
-    return set.replicasIncludingHibernated() == 0
+    return set.retainedReplicas() == 0
         && set.isObserved()
         && context.observed().pods().stream()
             .noneMatch(pod -> pod.name().startsWith(set.name() + "-"));

@@ -56,7 +56,7 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
             rollback ->
                 topology
                     .named(rollback.statefulSet())
-                    .filter(set -> set.replicasIncludingHibernated() < rollback.replicas())
+                    .filter(set -> set.retainedReplicas() < rollback.replicas())
                     .map(
                         set ->
                             new PolicyResult.Apply(

@@ -9,7 +9,8 @@ import io.acko.domain.state.topology.RackStatefulSet;
 
 /**
  * Removes a surplus pod that serves no requests before any other change: a pod that is Pending,
- * crashes, or cannot join a full cluster. Every other disruption would wait for it (ADR 0020).
+ * crashes, or cannot join a full cluster. Every other disruption would wait for it (ADR 0020). The
+ * same applies to a surplus member that keeps a desired pod out of a full cluster.
  */
 public final class SurplusPodPolicy implements ReconcilePolicy {
 
@@ -22,7 +23,9 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
     }
     return context.topology().statefulSets().stream()
         .filter(set -> set.surplus() > 0)
-        .filter(set -> goesFirst(context.observed(), set))
+        .filter(
+            set ->
+                goesFirst(context.observed(), set) || context.safety().displacedPod().isPresent())
         // Later policies may have to clear the blocker, so they must not wait for it.
         .filter(set -> context.isSafe(LastPodRemoval.request(set)))
         .findFirst()

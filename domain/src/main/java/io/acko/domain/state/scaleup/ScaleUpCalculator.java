@@ -13,7 +13,6 @@ import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,13 +54,11 @@ public final class ScaleUpCalculator {
   }
 
   /**
-   * Returns the current replica count, or the one before hibernation. A cluster resumes at its
-   * previous size, because a new node could satisfy min-cluster-size in place of a missing one.
+   * Returns the current replica count, or the one to restore. A cluster resumes at its previous
+   * size, because a new node could satisfy min-cluster-size in place of a missing one.
    */
   public static int replicas(ObservedCluster observed, RackStatefulSet set) {
-    return HibernationProgress.hasStarted(observed)
-        ? set.replicas()
-        : set.replicasIncludingHibernated();
+    return HibernationProgress.hasStarted(observed) ? set.replicas() : set.retainedReplicas();
   }
 
   /**
@@ -90,19 +87,12 @@ public final class ScaleUpCalculator {
    * kubectl delete --cascade=orphan}), and a smaller replacement would delete the surplus ones.
    */
   private static int lastKnownReplicas(ObservedCluster observed, int rack) {
-    String pod = observed.resource().names().statefulSet(rack).name() + "-";
-    Set<String> known =
-        observed
-            .resource()
-            .status()
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .map(stable -> stable.pods().keySet())
-            .orElse(Collections.emptySortedSet());
-    return IntStream.rangeClosed(1, ClusterSpec.MAX_SIZE)
-        .filter(count -> known.contains(pod + (count - 1)))
-        .max()
+    String set = observed.names().statefulSet(rack).name();
+    return observed
+        .storedState()
+        .disruption()
+        .lastStable()
+        .map(one -> one.replicasOf(set))
         .orElse(0);
   }
 
@@ -113,7 +103,7 @@ public final class ScaleUpCalculator {
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
       Optional<RackStatefulSet> set = topology.forRack(spec.racks().get(i).id());
-      int running = set.map(RackStatefulSet::replicas).orElse(0);
+      int running = set.map(RackStatefulSet::retainedReplicas).orElse(0);
       int lastKnownReplicas =
           set.isPresent() ? 0 : lastKnownReplicas(observed, spec.racks().get(i).id());
       int desired = Math.max(spec.rackSizes().get(i), lastKnownReplicas);
@@ -136,7 +126,8 @@ public final class ScaleUpCalculator {
   /** Counts the expected pods, and the scaled-down pods that still exist or may be brought back. */
   private static int occupiedSlots(RackTopology topology, ObservedCluster observed) {
     DisruptionState state = observed.resource().status().operatorState().disruption();
-    Set<String> pods = new TreeSet<>(topology.pods());
+    Set<String> pods = new TreeSet<>();
+    topology.statefulSets().forEach(set -> pods.addAll(set.retainedPods()));
     observed.pods().forEach(pod -> pods.add(pod.name()));
     state.journal().active().stream()
         .filter(Disruption::isScaleDown)

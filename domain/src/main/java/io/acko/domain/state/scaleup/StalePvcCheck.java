@@ -98,9 +98,9 @@ public final class StalePvcCheck {
   }
 
   /**
-   * If the StatefulSet exists, the pod was scaled down. The PVC records that for the time after its
-   * StatefulSet or cluster is deleted. Any other PVC is current if it belongs to this cluster, or
-   * if a new cluster adopts all PVCs of a former one.
+   * If the StatefulSet exists and does not retain the pod, it was scaled down. The PVC records that
+   * for the time after its StatefulSet or cluster is deleted. Any other PVC is current if it
+   * belongs to this cluster, or if a new cluster adopts all PVCs of a former one.
    */
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
     boolean owned =

@@ -120,7 +120,7 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
         && needsMoreThan(observed, capacity())
         && RackTopology.of(observed)
             .forRack(rack)
-            .filter(set -> ordinal < set.replicasIncludingHibernated())
+            .filter(set -> ordinal < set.retainedReplicas())
             .isPresent();
   }
 

@@ -47,7 +47,7 @@ public final class HibernationProgress {
 
   private static boolean anyStopped(RackTopology topology) {
     return topology.statefulSets().stream()
-        .anyMatch(set -> set.replicas() < set.replicasIncludingHibernated());
+        .anyMatch(set -> set.replicas() < set.retainedReplicas());
   }
 
   /** Returns whether all remaining pods are the ones recorded when hibernation started. */

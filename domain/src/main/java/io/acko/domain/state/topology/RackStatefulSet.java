@@ -12,7 +12,9 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PersistedOperatorState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
  * @param replicas its current {@code spec.replicas}
  * @param pods the pod names by ordinal
  * @param hibernatedReplicas the replica count to restore after hibernation; otherwise 0
+ * @param stableReplicas the replica count that includes its members of the last stable cluster,
+ *     except one that the operator scales down; 0 during hibernation
  */
 public record RackStatefulSet(
     ObservedObject object,
@@ -35,7 +39,8 @@ public record RackStatefulSet(
     int target,
     int replicas,
     List<String> pods,
-    int hibernatedReplicas) {
+    int hibernatedReplicas,
+    int stableReplicas) {
 
   public RackStatefulSet {
     pods = List.copyOf(pods);
@@ -46,7 +51,7 @@ public record RackStatefulSet(
       int id,
       Optional<Rack> desired,
       int target,
-      Optional<HibernationState> hibernation) {
+      PersistedOperatorState stored) {
     int replicas = number(object, "spec", "replicas").orElse(0);
     String name = object.ref().name();
     return new RackStatefulSet(
@@ -56,7 +61,19 @@ public record RackStatefulSet(
         target,
         replicas,
         named(name, replicas),
-        hibernation.map(one -> one.replicasOf(name)).orElse(0));
+        stored.hibernation().map(one -> one.replicasOf(name)).orElse(0),
+        stored.hibernation().isPresent() ? 0 : stableReplicas(name, stored));
+  }
+
+  private static int stableReplicas(String name, PersistedOperatorState stored) {
+    int members = stored.disruption().lastStable().map(one -> one.replicasOf(name)).orElse(0);
+    for (Disruption entry : stored.journal().entries()) {
+      if (entry.type() instanceof DisruptionType.ScaleDown(String set, int before, var _)
+          && set.equals(name)) {
+        members = Math.min(members, before - 1);
+      }
+    }
+    return members;
   }
 
   public String name() {
@@ -76,14 +93,17 @@ public record RackStatefulSet(
     return List.copyOf(pods);
   }
 
-  /** Returns the number of pods including hibernated ones, whose PVCs are still in use. */
-  public int replicasIncludingHibernated() {
-    return Math.max(replicas, hibernatedReplicas);
+  /**
+   * Returns the number of pods whose PVCs are in use. That includes hibernated pods, and members
+   * that were scaled down manually: no check has shown that the others have their records.
+   */
+  public int retainedReplicas() {
+    return Math.max(replicas, Math.max(hibernatedReplicas, stableReplicas));
   }
 
-  /** Returns the pod names by ordinal, including hibernated ones. */
-  public List<String> podsIncludingHibernated() {
-    return named(name(), replicasIncludingHibernated());
+  /** Returns the pod names by ordinal, up to {@link #retainedReplicas()}. */
+  public List<String> retainedPods() {
+    return named(name(), retainedReplicas());
   }
 
   /** Returns the names of its PVC templates. */

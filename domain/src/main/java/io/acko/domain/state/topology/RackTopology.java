@@ -6,7 +6,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.status.HibernationState;
+import io.acko.domain.status.PersistedOperatorState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,13 +27,11 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
   public static RackTopology of(ObservedCluster observed) {
     ClusterSpec spec = observed.spec();
     ObjectNames names = observed.names();
-    Optional<HibernationState> hibernation = observed.storedState().hibernation();
+    PersistedOperatorState stored = observed.storedState();
     List<RackStatefulSet> sets = new ArrayList<>();
     for (ObservedObject object : observed.objects().values()) {
       if (object.ref().kind() == ObjectKind.STATEFUL_SET && observed.resource().manages(object)) {
-        names
-            .rackOf(object.ref())
-            .ifPresent(id -> sets.add(forRack(object, id, spec, hibernation)));
+        names.rackOf(object.ref()).ifPresent(id -> sets.add(forRack(object, id, spec, stored)));
       }
     }
     sets.sort(
@@ -43,12 +41,12 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
   }
 
   private static RackStatefulSet forRack(
-      ObservedObject object, int id, ClusterSpec spec, Optional<HibernationState> hibernation) {
+      ObservedObject object, int id, ClusterSpec spec, PersistedOperatorState stored) {
     int place = place(id, spec);
     boolean listed = place < spec.racks().size();
     Optional<Rack> desired = listed ? Optional.of(spec.racks().get(place)) : Optional.empty();
     return RackStatefulSet.of(
-        object, id, desired, listed ? spec.rackSizes().get(place) : 0, hibernation);
+        object, id, desired, listed ? spec.rackSizes().get(place) : 0, stored);
   }
 
   private static int place(int id, ClusterSpec spec) {
@@ -70,9 +68,14 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return statefulSets.stream().filter(set -> set.name().equals(name)).findFirst();
   }
 
-  /** Returns whether a StatefulSet has fewer replicas, hibernated ones included, or is gone. */
+  /** Returns whether a StatefulSet retains fewer replicas, or is gone. */
   public boolean isScaledBelow(String name, int replicas) {
-    return named(name).filter(set -> set.replicasIncludingHibernated() >= replicas).isEmpty();
+    return named(name).filter(set -> set.retainedReplicas() >= replicas).isEmpty();
+  }
+
+  /** Returns the StatefulSets from which someone other than the operator has removed members. */
+  public List<RackStatefulSet> scaledDownManually() {
+    return statefulSets.stream().filter(set -> set.replicas() < set.stableReplicas()).toList();
   }
 
   /** Returns the names of all pods that the replica counts call for. */

@@ -18,7 +18,7 @@ public final class RemovedRacks {
   public static List<Rack> of(ObservedCluster observed) {
     return RackTopology.of(observed).statefulSets().stream()
         .filter(set -> set.rack().isEmpty())
-        .filter(set -> set.replicasIncludingHibernated() > 0 && !set.object().terminating())
+        .filter(set -> set.retainedReplicas() > 0 && !set.object().terminating())
         .map(set -> observed.resource().rack(set.id()))
         .toList();
   }

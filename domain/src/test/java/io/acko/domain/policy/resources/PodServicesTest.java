@@ -151,7 +151,7 @@ class PodServicesTest {
     cluster.reconcile();
     cluster.withSpec(spec(2, ON));
     assertThat(removed(cluster)).as("its set still has the pod").isEmpty();
-    cluster.replicas("demo-0", 2).pod("demo-0-2").terminating();
+    cluster.scaledDownTo("demo-0", 2).pod("demo-0-2").terminating();
     assertThat(removed(cluster)).as("the pod is still there").isEmpty();
     cluster.without("demo-0-2");
 

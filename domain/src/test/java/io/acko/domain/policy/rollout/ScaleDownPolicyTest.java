@@ -233,7 +233,7 @@ class ScaleDownPolicyTest {
     TestCluster cluster = TestCluster.stable(5).withSpec(racks(5, 1));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
-    cluster.replicas("demo-0", 4).without("demo-0-4").withUnappliedSpec(cluster.spec());
+    cluster.scaledDownTo("demo-0", 4).without("demo-0-4").withUnappliedSpec(cluster.spec());
     WriteStep.Apply grown =
         (WriteStep.Apply)
             cluster.reconcile().plan().steps().stream()

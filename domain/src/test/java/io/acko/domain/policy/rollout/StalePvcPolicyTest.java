@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.resources.PvcPolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.scaleup.StalePvcCheck;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StalePvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
@@ -52,6 +58,51 @@ class StalePvcPolicyTest {
     cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
     cluster.podNames().forEach(cluster::without);
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void manualScaleDownIsRevertedWithItsPvcs(int replicas) {
+    TestCluster cluster = scaledManually(replicas);
+
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
+    assertThat(new StalePvcPolicy().evaluate(cluster.context()))
+        .isInstanceOf(PolicyResult.InSync.class);
+    assertThat(new PvcPolicy().evaluate(cluster.context())).isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  /** A stable cluster would make the PVCs stale, so it must have a replica of every record. */
+  @Test
+  void clusterIsStableAfterAManualScaleDownOnlyIfAReplicaRemains() {
+    assertThat(DisruptionGuard.checkStable(scaledManually(2).safety()))
+        .isInstanceOf(SafetyResult.Safe.class);
+    assertThat(DisruptionGuard.checkStable(scaledManually(1).safety()))
+        .isInstanceOf(SafetyResult.Unsafe.class);
+  }
+
+  @Test
+  void podIsNotRestoredOnceTheClusterIsStableWithoutIt() {
+    TestCluster cluster = scaledManually(2);
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(cluster.reconcile().plan().steps())
+          .noneMatch(step -> step.target().kind() == ObjectKind.STATEFUL_SET);
+    }
+  }
+
+  @Test
+  void surplusMembersThatWereScaledDownManuallyAreRestoredToo() {
+    TestCluster cluster = scaledManually(1).withUnappliedSpec(spec(2, "1Gi", true));
+
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
+  }
+
+  /** Returns a cluster of three with {@code cascadeDelete}, after {@code kubectl scale sts}. */
+  private static TestCluster scaledManually(int replicas) {
+    TestCluster cluster = world("1Gi", true);
+    cluster.reconcile();
+    List.copyOf(cluster.podNames()).stream().skip(replicas).forEach(cluster::without);
+    return cluster.replicas("demo-0", replicas).joined("FEED");
   }
 
   /** Returns a stable, scaled-down cluster whose last PVC still exists. */

@@ -7,6 +7,7 @@ import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
@@ -14,24 +15,36 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SurplusPodPolicyTest {
 
   /** Returns a cluster whose StatefulSet was scaled up manually by a node that has not joined. */
   private static TestCluster withExtraNode(int size, int records) {
     TestCluster cluster = TestCluster.stable(size).replicas("demo-0", size + 1);
-    // The request counts the extra node too.
+    cluster.addPod("demo-0-" + size, 0, "0");
+    refuse(cluster, "demo-0-" + size, records);
+    return cluster;
+  }
+
+  private static void refuse(TestCluster cluster, String refused, int records) {
+    // The request counts the refused node too.
     for (String pod : cluster.podNames()) {
       cluster.pod(pod).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
     }
     cluster
-        .addPod("demo-0-" + size, 0, "0")
+        .pod(refused)
         .joining()
         .responses()
         .set("partition-generation", "-1")
@@ -39,7 +52,6 @@ class SurplusPodPolicyTest {
         .set("statistics/cluster_is_member", "false")
         .set("namespace/test/master_objects", "0")
         .set("namespace/test/objects", String.valueOf(records));
-    return cluster;
   }
 
   /** Returns the replica count of the first scale-down within a minute, if there is one. */
@@ -164,6 +176,14 @@ class SurplusPodPolicyTest {
     cluster.reconcile();
     ClusterSpec two = ClusterSpec.read(four.document().with("size", JsonValue.of(2)));
     cluster.withSpec(TestCluster.changed(two)).replicas("demo-0", 3);
+    Disruption removal =
+        new Disruption(
+            new DisruptionType.ScaleDown("demo-0", 4, new TreeMap<>()),
+            cluster.safety().uids(List.of("demo-0-3")),
+            /* wasReady= */ true,
+            "ABC",
+            cluster.now());
+    cluster.operatorState(cluster.operatorState().withJournal(one -> one.withRecorded(removal)));
     List<String> targets = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       cluster.later(Duration.ofSeconds(5)).reconcile().plan().steps().stream()
@@ -253,6 +273,23 @@ class SurplusPodPolicyTest {
   @Test
   void keepsNinthNodeWithRecords() {
     assertThat(scaledTo(withExtraNode(8, 1))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void removesSurplusMemberThatKeepsADesiredPodOut(int records) {
+    TestCluster cluster = TestCluster.stable(8).replicas("demo-0", 9);
+    cluster.addPod("demo-0-8", 0, TestCluster.KEY);
+    cluster.reporting("statistics/cluster_size", "8");
+    cluster.reporting("namespace/test/ns_cluster_size", "8");
+    refuse(cluster, "demo-0-2", records);
+
+    assertThat(
+            DisruptionGuard.check(
+                cluster.safety(),
+                DisruptionRequest.restart(List.of("demo-0-3"), RestartReason.MANUAL_RESTART)))
+        .isInstanceOf(SafetyResult.Unsafe.class);
+    assertThat(scaledTo(cluster)).containsExactly(8);
   }
 
   @Test

@@ -36,7 +36,7 @@ class ScaleUpCalculatorTest {
   @Test
   void terminatingPodCountsTowardLimit() {
     TestCluster cluster =
-        TestCluster.stable(8).replicas("demo-0", 7).withUnappliedSpec(racks(8, 1));
+        TestCluster.stable(8).scaledDownTo("demo-0", 7).withUnappliedSpec(racks(8, 1));
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(0);
     cluster.without("demo-0-7");
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(1);

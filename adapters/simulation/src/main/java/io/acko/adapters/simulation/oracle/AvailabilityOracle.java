@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -27,7 +30,8 @@ import java.util.stream.IntStream;
  *
  * <p>A failure after the operator's last info query is exempt. A node counts only if it was
  * unavailable both then and at the disruption. A pod that the operator saw without a server does
- * not count if the spec no longer has it or {@code maxIgnorablePods} excludes it.
+ * not count if the spec no longer has it or {@code maxIgnorablePods} excludes it. A scale-down does
+ * not wait for a node that a full cluster refuses, because it makes room for that node.
  */
 public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
@@ -74,7 +78,7 @@ public final class AvailabilityOracle implements Oracle {
     }
     if (change.isOfDatabasePod()) {
       if (change.isRemoved() && !change.before().terminating() && change.before().pod().ready()) {
-        disrupted(change.before());
+        disrupted(change.before(), Set.of());
       }
     } else if (change.isOf(Kinds.STATEFUL_SET)) {
       int before = change.before().replicas();
@@ -82,7 +86,7 @@ public final class AvailabilityOracle implements Oracle {
         store
             .get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
             .filter(pod -> pod.pod().ready())
-            .ifPresent(this::disrupted);
+            .ifPresent(pod -> disrupted(pod, refusedPods(store, aerospike)));
       }
     }
   }
@@ -93,12 +97,35 @@ public final class AvailabilityOracle implements Oracle {
         .anyMatch(cluster -> ClusterSpec.read(cluster.spec()).restartBatch().isPresent());
   }
 
-  private void disrupted(StoredObject pod) {
+  /** Returns the pods whose servers cannot join, because the cluster has its maximum size. */
+  static Set<String> refusedPods(ObjectStore store, SimulatedAerospike aerospike) {
+    long members =
+        aerospike.mesh().running().stream()
+            .filter(server -> server.clusterView().size() == ClusterSpec.MAX_SIZE)
+            .count();
+    if (members < ClusterSpec.MAX_SIZE) {
+      return Set.of();
+    }
+    return store.list(Kinds.POD).stream()
+        .map(StoredObject::key)
+        .filter(
+            pod ->
+                aerospike
+                    .server(pod)
+                    .filter(server -> server.isRunning() && server.clusterView().size() == 0)
+                    .isPresent())
+        .map(ObjectKey::toString)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private void disrupted(StoredObject pod, Set<String> refused) {
     if (asked.isEmpty() || (late.isActive() && restartsInBatches())) {
       return;
     }
     String name = pod.key().toString();
-    Map<String, String> still = unavailable(expected(snapshot(), name), name);
+    Map<String, Node> nodes = expected(snapshot(), name);
+    nodes.keySet().removeAll(refused);
+    Map<String, String> still = unavailable(nodes, name);
     boolean anyUnavailable = !still.isEmpty();
     asked
         .values()

@@ -1,6 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
-import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
@@ -21,11 +21,11 @@ import java.util.TreeSet;
  * factor of the running servers minus one. {@code maxIgnorablePods} excludes a pod that is still
  * unscheduled after a drain or a repair. A pod without a PVC that has not started counts as removed
  * once the spec no longer has it, because its StatefulSet must remove the later pods first (ADR
- * 0020).
+ * 0020). A scale-down may make room for a pod that a full cluster refuses.
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
-  private final Mesh mesh;
+  private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
   private final Map<String, String> disrupted = new TreeMap<>();
   private final Set<String> existing = new TreeSet<>();
@@ -37,9 +37,10 @@ public final class OneDisruptionOracle implements Oracle {
 
   private final HibernationTracker hibernation = new HibernationTracker();
 
-  public OneDisruptionOracle(ObjectStore store, Mesh mesh, OracleViolations violations) {
+  public OneDisruptionOracle(
+      ObjectStore store, SimulatedAerospike aerospike, OracleViolations violations) {
     this.store = store;
-    this.mesh = mesh;
+    this.aerospike = aerospike;
     this.violations = violations;
   }
 
@@ -109,6 +110,7 @@ public final class OneDisruptionOracle implements Oracle {
       }
       String pod =
           change.key().sibling(Kinds.POD, change.key().name() + "-" + after.get()).toString();
+      disrupted.keySet().removeAll(AvailabilityOracle.refusedPods(store, aerospike));
       take(pod, "");
       if (!existing.contains(pod)) {
         disrupted.remove(pod);
@@ -155,7 +157,7 @@ public final class OneDisruptionOracle implements Oracle {
   /** The factor in the spec may not be in effect: a factor of 1 is set only after a rollout. */
   private long toleratedStops() {
     long factor =
-        mesh.running().stream()
+        aerospike.mesh().running().stream()
             .flatMap(server -> server.namespaces().stream())
             .mapToLong(data -> data.node().setting(data.namespace(), "replication-factor"))
             .min()

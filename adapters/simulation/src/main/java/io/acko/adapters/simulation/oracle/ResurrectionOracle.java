@@ -82,6 +82,9 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   /** The pods that a scale-down has removed, with the time. Their PVCs are stale. */
   private final Map<String, Instant> removed = new TreeMap<>();
 
+  /** The pods that the user added to a StatefulSet or removed from it, instead of the operator. */
+  private final Set<String> scaledByUser = new TreeSet<>();
+
   private Instant failedAt = Instant.MIN;
   private Instant readyAt = Instant.MIN;
 
@@ -150,6 +153,9 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       removed.values().removeIf(readyAt::isBefore);
       requested.clear();
     }
+    if (change.isOf(Kinds.STATEFUL_SET) && !change.isRemoved()) {
+      noticeScaling(change);
+    }
     if (change.isOf(Kinds.CLUSTER)) {
       if (change.by() == StoreWriter.OPERATOR
           && change.after().clusterStatus().trueCondition(ConditionType.READY).isPresent()) {
@@ -171,10 +177,26 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     }
   }
 
+  private void noticeScaling(StoreChange change) {
+    int before = change.before().spec().integer("replicas").orElse(0);
+    int after = change.after().spec().integer("replicas").orElse(0);
+    for (int ordinal = Math.min(before, after); ordinal < Math.max(before, after); ordinal++) {
+      String pod = change.key().name() + "-" + ordinal;
+      if (change.by() == StoreWriter.USER) {
+        scaledByUser.add(pod);
+      } else {
+        scaledByUser.remove(pod);
+      }
+    }
+  }
+
   private void stopping(StoredObject pod, StoreWriter by) {
     String name = pod.key().name();
     boolean scaledDown =
-        by == StoreWriter.STATEFUL_SET_CONTROLLER && !hibernation.isAllowed() && pod.pod().ready();
+        by == StoreWriter.STATEFUL_SET_CONTROLLER
+            && !hibernation.isAllowed()
+            && !scaledByUser.contains(name)
+            && pod.pod().ready();
     boolean refills = by == StoreWriter.OPERATOR && requests.includes(pod);
     if (refills && pod.pod().ready()) {
       requested.put(name, engine.now());
@@ -289,8 +311,9 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   }
 
   private void startedOnStalePvc(Server server, Instant removal) {
-    if (store.list(Kinds.CLUSTER).stream()
-        .anyMatch(cluster -> cluster.annotation(StalePvcCheck.ANNOTATION).isPresent())) {
+    if (server.startParameters().names().stream().anyMatch(scaledByUser::contains)
+        || store.list(Kinds.CLUSTER).stream()
+            .anyMatch(cluster -> cluster.annotation(StalePvcCheck.ANNOTATION).isPresent())) {
       exemptions.use(Exemption.USER_CONSENT);
     } else if (failedAt.isAfter(removal.minus(LAST_CHECK))) {
       exemptions.use(Exemption.SCALE_DOWN_ROLLED_BACK, removal);

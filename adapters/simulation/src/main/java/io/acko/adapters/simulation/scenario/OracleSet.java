@@ -113,7 +113,7 @@ public final class OracleSet {
         new BreakerExitOracle(engine, store, views, violations),
         new EventDedupOracle(engine, violations),
         new NoExceptionOracle(violations),
-        new OneDisruptionOracle(store, env.aerospike().mesh(), violations),
+        new OneDisruptionOracle(store, env.aerospike(), violations),
         new AvailabilityOracle(store, env.aerospike(), late, exemptions, violations),
         writeBudget,
         new ApiBudgetOracle(engine, env.operator().clock(), env.kubernetes(), late, violations),
