@@ -21,13 +21,15 @@ class BugDetectionTest {
   private static final Map<KnownBug, Integer> FIRST_RUN =
       Map.of(
           KnownBug.COUNTERS_READ_WITHOUT_SIZE,
-          209,
+          266,
           KnownBug.UNKNOWN_TREATED_AS_READY,
-          155,
+          328,
           KnownBug.NOT_CLOSED_BY_CHANGED_INPUT,
-          22,
+          24,
           KnownBug.PDB_FROZEN_WHILE_OPEN,
-          161);
+          209,
+          KnownBug.BREAKER_RESET_BY_RESTART,
+          63);
 
   @ParameterizedTest(name = "{0}")
   @EnumSource
