@@ -29,6 +29,11 @@ public record Member(Uid pod, State state, int outages, Optional<Instant> return
     return new Member(pod, State.JOINED, 0, Optional.empty());
   }
 
+  /** Returns the entry for a replacement. It keeps the outages, so that they are still merged. */
+  public Member withPod(Uid replacement) {
+    return new Member(replacement, state, outages, returned);
+  }
+
   /** Whether the node is still in the cluster. A problem's text is also its event reason. */
   public enum State implements ApiEnum {
     JOINED("Joined"),

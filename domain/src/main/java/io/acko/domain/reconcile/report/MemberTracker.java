@@ -70,7 +70,7 @@ final class MemberTracker {
     }
 
     Uid uid = pod.get().uid();
-    Member joined = before.filter(member -> member.pod().equals(uid)).orElse(Member.joined(uid));
+    Member joined = before.map(member -> member.withPod(uid)).orElse(Member.joined(uid));
     return Optional.of(joined.after(State.JOINED, now));
   }
 
