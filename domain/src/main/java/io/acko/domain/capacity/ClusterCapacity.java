@@ -159,6 +159,16 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
         layout.withReplicas(factors));
   }
 
+  /** Assesses new factors on the other nodes. They apply them without waiting for these pods. */
+  public Assessment withReplicasWhileAway(Map<String, Integer> factors, List<String> pods) {
+    Layout others = layout.without(pods);
+    return with(others)
+        .assess(
+            Assessment.Change.REPLICAS,
+            "with the new replication factor while " + names(pods) + " away",
+            others.withReplicas(factors));
+  }
+
   /** Assesses other sizes or limits for these pods. */
   public Assessment withLimits(List<String> pods, UnaryOperator<NodeCapacity> edit) {
     return assess(Assessment.Change.LIMITS, "with the new settings", layout.with(pods, edit));

@@ -139,11 +139,15 @@ public final class CapacityFacts {
 
   /**
    * Returns the forecast for the factors of the spec. They take effect before the rest of it, so
-   * they must fit on the present nodes, and then on those that a scale-down leaves. Once one node
-   * has a factor, the others must get it, or migrations stall.
+   * they must fit on the nodes that serve now, and then on those that a scale-down leaves. Once one
+   * node has a factor, the others must get it, or migrations stall.
    */
   public Assessment ofReplicas() {
-    Assessment present = cluster.withReplicas(desiredFactors());
+    List<String> away = context.members().stream().filter(pod -> !context.isServing(pod)).toList();
+    Assessment present =
+        away.isEmpty() || away.size() == context.members().size()
+            ? cluster.withReplicas(desiredFactors())
+            : cluster.withReplicasWhileAway(desiredFactors(), away);
     if (!present.breaches().isEmpty()) {
       return present;
     }

@@ -92,6 +92,17 @@ class ReplicationFactorPolicyTest {
         .contains("new replication factor", "85%", "stop-writes-used-pct");
   }
 
+  /** Three replicas would fit on four nodes, but not on the three that would get the factor. */
+  @Test
+  void higherFactorWaitsForAPodThatIsAway() {
+    TestCluster cluster = TestCluster.stable(4).without("demo-0-3").joined("ABC");
+    cluster.reporting("namespace/test/data_used_bytes", "550000000");
+    cluster.withUnappliedSpec(TestCluster.withReplicationFactor(TestCluster.spec(4), 3));
+
+    assertThat(sentTo(steps(cluster))).isEmpty();
+    assertThat(cluster.status().phaseReason()).contains("while demo-0-3 is away");
+  }
+
   @Test
   void partlySetFactorIsCompletedWithoutRoom() {
     TestCluster cluster = tooFullForThreeReplicas();

@@ -18,6 +18,7 @@ class PastFailuresTest {
     "a limit is raised twice during a rollout, routine, 25",
     "a batch restarts while a lower factor waits, durability, 961",
     "pods are replaced while their queries time out, chaos, 1902",
+    "the factor is raised while a pod is away, deletes, 1405248",
     "an isolated server misses a query, chaos, 1000662",
     "a rebalance drops replicas before the status is written, short, 1001340",
     "an nsup cycle precedes the rebalance to a lower factor, short, 1001391",
