@@ -68,6 +68,9 @@ final class JobAttemptPolicy {
           FailureReason.REJECTED_BY_API_SERVER,
           FailureReason.FORBIDDEN,
           FailureReason.QUOTA_EXCEEDED,
+          FailureReason.OBJECT_INVALID,
+          FailureReason.REQUEST_TOO_LARGE,
+          FailureReason.UNRECOGNIZED_REJECTION,
           FailureReason.WEBHOOK_DENIED,
           FailureReason.WEBHOOK_UNAVAILABLE);
 

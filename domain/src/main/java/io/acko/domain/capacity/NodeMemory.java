@@ -1,8 +1,8 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.json.Quantity;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings;
-import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 
 /**

@@ -2,10 +2,10 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
 import java.math.BigDecimal;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.Quantity;
+import io.acko.domain.json.Quantity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.failure.ApiAnswer;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.Rejection;
+import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.spec.ResourceVersion;
 import java.time.Duration;
 import java.util.Collections;
@@ -12,6 +16,18 @@ public sealed interface StepOutcome {
 
   /** The longest {@code Retry-After} that is honored. A longer one is assumed to be an error. */
   Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+
+  /** The delay before the next attempt, after a PDB has blocked a pod eviction. */
+  Duration EVICTION_RETRY = Duration.ofSeconds(30);
+
+  /** Returns the outcome of a request that the API server answered with an error. */
+  static StepOutcome of(ApiRequest request, ApiAnswer answer) {
+    return switch (RejectionRules.classify(request, answer)) {
+      case Rejection.Outdated(String message) -> new Conflict(message);
+      case Rejection.EvictionBlocked(String message) -> new Deferred(message, EVICTION_RETRY);
+      case Rejection.Failed(Failure failure) -> new Failed(failure);
+    };
+  }
 
   /** Returns whether the steps that depend on this one may run. */
   default boolean succeeded() {

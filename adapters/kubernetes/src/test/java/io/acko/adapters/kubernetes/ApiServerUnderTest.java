@@ -277,7 +277,8 @@ final class ApiServerUnderTest {
           no.code()
               + " "
               + no.reason()
-              + no.causes().stream()
+              + no.status()
+                  .objects("details", "causes")
                   .flatMap(cause -> cause.text("reason").stream())
                   .filter(reason -> !reason.startsWith("FieldValue"))
                   .distinct()

@@ -73,8 +73,8 @@ class WireContractsTest {
         .filter(name -> !name.matches("[-._a-zA-Z0-9]+"))
         .map(
             name ->
-                WriteResponse.Rejected.because(
-                    422, "Invalid", key + " data[" + name + "]: Invalid"))
+                WriteResponse.Rejected.invalid(
+                    "data[" + name + "]", "Invalid value: \"" + name + "\": not a valid key"))
         .findFirst();
   }
 

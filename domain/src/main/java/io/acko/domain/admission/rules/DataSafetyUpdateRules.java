@@ -2,8 +2,8 @@ package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;

@@ -6,11 +6,11 @@ import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressSource.Origin;
 import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.NetworkSettings;
-import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;

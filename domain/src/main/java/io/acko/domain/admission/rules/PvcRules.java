@@ -3,8 +3,8 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifMissingOr;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
+import io.acko.domain.json.Quantity;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeInitMethod;

@@ -1,6 +1,6 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.spec.Quantity;
+import io.acko.domain.json.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

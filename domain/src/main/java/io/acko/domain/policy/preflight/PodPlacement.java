@@ -2,13 +2,13 @@ package io.acko.domain.policy.preflight;
 
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Quantity;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.Pvc;

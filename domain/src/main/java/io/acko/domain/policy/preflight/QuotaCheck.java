@@ -1,11 +1,11 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.spec.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

@@ -163,7 +163,7 @@ final class FeatureProblems {
             name,
             "AerospikeBackup " + name + " has failed: " + cause + breaker.message())
         .withAction(
-            reason.map(RemediationHints::actionForJob).orElse("fix the cause in the message")
+            reason.map(RemediationHints::action).orElse("fix the cause in the message")
                 + (breaker.opening().isPresent()
                     ? ", then back up again"
                     : "; the operator keeps retrying"));

@@ -1,12 +1,12 @@
 package io.acko.domain.state.storage;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.json.Timestamps;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Uid;

@@ -1,11 +1,11 @@
 package io.acko.domain.state.storage;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.Quantity;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeSource;

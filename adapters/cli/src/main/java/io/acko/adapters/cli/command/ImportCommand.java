@@ -6,7 +6,7 @@ import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.spec.Quantity;
+import io.acko.domain.json.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

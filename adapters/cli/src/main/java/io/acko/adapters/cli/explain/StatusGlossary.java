@@ -2,6 +2,8 @@ package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +37,9 @@ final class StatusGlossary {
                   reason.category().severity().text(), reason.category().condition().text()));
       meanings.putIfAbsent(reason.text() + ".meaning", reason.meaning());
       meanings.putIfAbsent(reason.text() + ".fix", reason.action());
+    }
+    for (FailureReason reason : FailureReason.values()) {
+      meanings.putIfAbsent(reason.text() + ".fix", RemediationHints.action(reason));
     }
   }
 

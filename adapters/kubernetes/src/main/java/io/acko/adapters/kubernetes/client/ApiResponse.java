@@ -1,5 +1,11 @@
 package io.acko.adapters.kubernetes.client;
 
+import io.acko.domain.failure.ApiAnswer;
+import io.acko.domain.failure.ApiRequest;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Rejection;
+import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ResourceVersion;
 import java.time.Duration;
@@ -9,8 +15,12 @@ import java.util.Optional;
 /** The result of one request to the API server. */
 public sealed interface ApiResponse {
 
+  /** Returns whether the object does not exist. A webhook can also deny a request with code 404. */
   default boolean isNotFound() {
-    return this instanceof Rejected rejected && rejected.code() == 404;
+    return this instanceof Rejected rejected
+        && RejectionRules.classify(rejected.request(), rejected.answer())
+            instanceof Rejection.Failed(Failure failure)
+        && failure.reason() == FailureReason.NOT_FOUND;
   }
 
   /** A 2xx response. The body is the object or a Status. */
@@ -21,7 +31,8 @@ public sealed interface ApiResponse {
   }
 
   /** An error response from the API server or a proxy. */
-  record Rejected(int code, Optional<Duration> retryAfterHeader, JsonObject status)
+  record Rejected(
+      ApiRequest request, int code, Optional<Duration> retryAfterHeader, JsonObject status)
       implements ApiResponse {
 
     public String reason() {
@@ -32,21 +43,28 @@ public sealed interface ApiResponse {
       return status.text("message").orElse("HTTP " + code);
     }
 
-    public List<JsonObject> causes() {
-      return status.map("details").list("causes").maps();
-    }
-
-    public boolean hasCause(String reason) {
-      return causes().stream().anyMatch(cause -> cause.text("reason").equals(Optional.of(reason)));
-    }
-
     /** Returns whether the body is a Kubernetes Status, rather than a proxy's error page. */
     public boolean isStatus() {
       return status.text("kind").equals(Optional.of("Status"));
     }
 
+    /** Returns the error in the form that the domain classifies. */
+    public ApiAnswer answer() {
+      List<ApiAnswer.Cause> causes =
+          status
+              .objects("details", "causes")
+              .map(
+                  cause ->
+                      new ApiAnswer.Cause(
+                          cause.text("reason").orElse(""),
+                          cause.text("field").orElse(""),
+                          cause.text("message").orElse("")))
+              .toList();
+      return new ApiAnswer(code, reason(), causes, message(), retryAfter());
+    }
+
     /** Returns the Retry-After delay from the header or the body. */
-    Optional<Duration> retryAfter() {
+    private Optional<Duration> retryAfter() {
       return retryAfterHeader.or(
           () ->
               status

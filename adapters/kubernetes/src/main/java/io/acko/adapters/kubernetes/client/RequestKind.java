@@ -1,5 +1,8 @@
 package io.acko.adapters.kubernetes.client;
 
+import io.acko.domain.failure.ApiRequest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -58,5 +61,26 @@ record RequestKind(String verb, String resource) {
   private static boolean hasParameter(URI uri, String parameter) {
     String query = uri.getQuery();
     return query != null && Arrays.asList(query.split("&", -1)).contains(parameter);
+  }
+
+  /** Returns this request with the fields that it sent, in the form that the domain classifies. */
+  ApiRequest with(JsonObject body) {
+    String kind =
+        Arrays.stream(ObjectKind.values())
+            .filter(one -> resource.equals(one.plural()) || resource.startsWith(one.plural() + "/"))
+            .map(ObjectKind::kind)
+            .findFirst()
+            .or(() -> body.text("kind"))
+            .orElse(resource);
+    if (verb.equals("get") || verb.equals("list")) {
+      return ApiRequest.of(ApiRequest.Verb.READ, kind);
+    }
+    if (verb.equals("delete") || resource.endsWith("/eviction")) {
+      return ApiRequest.of(ApiRequest.Verb.DELETE, kind);
+    }
+    return new ApiRequest(
+        resource.endsWith("/status") ? ApiRequest.Verb.WRITE_STATUS : ApiRequest.Verb.WRITE,
+        kind,
+        body);
   }
 }

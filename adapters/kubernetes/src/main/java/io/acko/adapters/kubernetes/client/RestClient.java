@@ -1,12 +1,14 @@
 package io.acko.adapters.kubernetes.client;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +71,7 @@ public final class RestClient {
   }
 
   public ApiResponse get(ApiPath path) {
-    return inTurn(request(path));
+    return inTurn(request(path), describe("GET", path, JsonObject.EMPTY));
   }
 
   public ApiResponse patch(ApiPath path, ContentType contentType, JsonValue body) {
@@ -89,7 +91,13 @@ public final class RestClient {
   }
 
   private ApiResponse send(String method, ApiPath path, ContentType contentType, JsonValue body) {
-    return inTurn(request(path).method(method, contentType.mediaType, JsonPrinter.print(body)));
+    return inTurn(
+        request(path).method(method, contentType.mediaType, JsonPrinter.print(body)),
+        describe(method, path, body));
+  }
+
+  private static ApiRequest describe(String method, ApiPath path, JsonValue body) {
+    return RequestKind.of(method, URI.create(path.text())).with(body.asMap());
   }
 
   private HttpRequest.Builder request(ApiPath path) {
@@ -100,17 +108,19 @@ public final class RestClient {
         .setHeader("Accept", "application/json");
   }
 
-  private ApiResponse inTurn(HttpRequest.Builder request) {
+  private ApiResponse inTurn(HttpRequest.Builder request, ApiRequest described) {
     return limit.execute(
         timeout,
-        left -> execute(request.timeout(left.toMillis(), TimeUnit.MILLISECONDS).build(), left));
+        left ->
+            execute(
+                request.timeout(left.toMillis(), TimeUnit.MILLISECONDS).build(), described, left));
   }
 
-  private ApiResponse execute(HttpRequest request, Duration left) {
+  private ApiResponse execute(HttpRequest request, ApiRequest described, Duration left) {
     CompletableFuture<HttpResponse<String>> sent =
         client.getHttpClient().sendAsync(request, String.class);
     try {
-      return convert(sent.get(left.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+      return convert(described, sent.get(left.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException failed) {
       return new ApiResponse.NoResponse(Optional.ofNullable(failed.getCause()).orElse(failed));
     } catch (TimeoutException late) {
@@ -123,11 +133,11 @@ public final class RestClient {
     }
   }
 
-  private ApiResponse convert(HttpResponse<String> response) {
+  private ApiResponse convert(ApiRequest request, HttpResponse<String> response) {
     JsonObject body = JsonConverter.parseObject(response.body());
     return response.isSuccessful()
         ? new ApiResponse.Accepted(body)
-        : new ApiResponse.Rejected(response.code(), retryAfter(response), body);
+        : new ApiResponse.Rejected(request, response.code(), retryAfter(response), body);
   }
 
   private static Optional<Duration> retryAfter(HttpResponse<String> response) {

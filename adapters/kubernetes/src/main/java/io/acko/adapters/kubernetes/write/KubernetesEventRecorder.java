@@ -89,7 +89,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
     switch (answer) {
       case Accepted _ -> {}
       case Rejected duplicate when duplicate.reason().equals("AlreadyExists") -> {}
-      case Rejected terminating when terminating.hasCause("NamespaceTerminating") -> {}
+      case Rejected terminating when terminating.answer().hasCause("NamespaceTerminating") -> {}
       case Rejected rejected -> logFailure(about, clusterEvent, rejected.message());
       case NoResponse(Throwable cause) -> logFailure(about, clusterEvent, String.valueOf(cause));
     }

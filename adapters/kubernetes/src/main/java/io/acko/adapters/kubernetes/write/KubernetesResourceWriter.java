@@ -160,7 +160,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
                           step.target()
                               + " exists and belongs to "
                               + ControllingOwner.text(existing)));
-      case Rejected gone when gone.code() == 404 ->
+      case Rejected gone when gone.isNotFound() ->
           new StepOutcome.Conflict(step.target() + " was deleted concurrently");
       case Rejected _, NoResponse _ -> mapper.outcome(conflict);
     };
@@ -202,7 +202,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     DeleteOptions options = builder.withPropagationPolicy("Background").build();
     return switch (api.delete(path, JsonConverter.fromModel(options))) {
       case Accepted done -> new StepOutcome.Done(done.version().orElse(seen.version()));
-      case Rejected gone when gone.code() == 404 -> new StepOutcome.Unchanged();
+      case Rejected gone when gone.isNotFound() -> new StepOutcome.Unchanged();
       case Rejected rejected -> mapper.outcome(rejected);
       case NoResponse unanswered -> mapper.outcome(unanswered);
     };
@@ -297,7 +297,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             .build();
     return switch (api.create(path.below("eviction"), JsonConverter.fromModel(eviction))) {
       case Accepted _ -> new StepOutcome.Done(versionAfter(path, seen));
-      case Rejected gone when gone.code() == 404 ->
+      case Rejected gone when gone.isNotFound() ->
           new StepOutcome.Conflict("pod " + pod + " is gone");
       case Rejected rejected -> mapper.outcome(rejected);
       case NoResponse unanswered -> mapper.outcome(unanswered);

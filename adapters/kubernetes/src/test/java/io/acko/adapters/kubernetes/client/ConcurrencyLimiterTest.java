@@ -147,7 +147,7 @@ class ConcurrencyLimiterTest {
             ApiResponse.Rejected.class,
             one -> {
               assertThat(one.code()).isEqualTo(429);
-              assertThat(one.retryAfter()).isEqualTo(Optional.ofNullable(wait));
+              assertThat(one.answer().retryAfter()).isEqualTo(Optional.ofNullable(wait));
             });
   }
 

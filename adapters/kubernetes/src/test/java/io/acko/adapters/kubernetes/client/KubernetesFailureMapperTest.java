@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
@@ -27,6 +28,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The status bodies are those of a Kubernetes 1.35 API server, shortened. */
 class KubernetesFailureMapperTest {
+  private static final ApiRequest REQUEST =
+      new ApiRequest(
+          ApiRequest.Verb.WRITE, "Service", parsed("{\"spec\": {\"ports\": [{\"port\": 70000}]}}"));
+
   private final KubernetesFailureMapper mapper = new KubernetesFailureMapper();
 
   static Stream<Arguments> rejections() {
@@ -54,7 +59,10 @@ class KubernetesFailureMapperTest {
                 + " request: too large"),
         arguments(
             422,
-            status("Invalid", "spec.ipFamilies[0]: not configured on this cluster"),
+            status(
+                "Invalid",
+                "spec.ipFamilies[0]: not configured on this cluster",
+                cause("FieldValueInvalid", "not configured on this cluster", "spec.ipFamilies[0]")),
             FailureReason.IPV4_NOT_CONFIGURED,
             "spec.ipFamilies[0]: not configured on this cluster"),
         arguments(
@@ -78,12 +86,12 @@ class KubernetesFailureMapperTest {
         arguments(
             400,
             status("BadRequest", "the request is odd"),
-            FailureReason.UNEXPECTED,
-            "HTTP 400: the request is odd"),
+            FailureReason.UNRECOGNIZED_REJECTION,
+            "the request is odd"),
         arguments(
             413,
             status("RequestEntityTooLarge", "Request entity too large: limit is 3145728"),
-            FailureReason.REJECTED_BY_API_SERVER,
+            FailureReason.REQUEST_TOO_LARGE,
             "Request entity too large: limit is 3145728"),
         arguments(
             409,
@@ -112,7 +120,7 @@ class KubernetesFailureMapperTest {
         arguments(
             403,
             status("Forbidden", "only dynamically provisioned pvc can be resized and more"),
-            FailureReason.REJECTED_BY_API_SERVER,
+            FailureReason.VOLUME_NOT_EXPANDABLE,
             "only dynamically provisioned pvc can be resized and more"),
         arguments(
             403,
@@ -166,8 +174,8 @@ class KubernetesFailureMapperTest {
             FailureReason.TIMEOUT,
             "request did not complete within the allotted timeout"),
         arguments(502, "<html>Bad Gateway</html>", FailureReason.API_SERVER_ERROR, "HTTP 502"),
-        arguments(422, "<html>odd proxy</html>", FailureReason.UNEXPECTED, "HTTP 422: HTTP 422"),
-        arguments(418, "", FailureReason.UNEXPECTED, "HTTP 418: HTTP 418"));
+        arguments(422, "<html>odd proxy</html>", FailureReason.UNRECOGNIZED_REJECTION, "HTTP 422"),
+        arguments(418, "", FailureReason.UNRECOGNIZED_REJECTION, "HTTP 418"));
   }
 
   @ParameterizedTest
@@ -186,7 +194,7 @@ class KubernetesFailureMapperTest {
   void onlyInvalidBodyIsPermanent() {
     assertThat(rejections().map(row -> (FailureReason) row.get()[2]))
         .filteredOn(reason -> reason.kind() == FailureKind.PERMANENT)
-        .containsOnly(FailureReason.REJECTED_BY_API_SERVER, FailureReason.IPV4_NOT_CONFIGURED);
+        .containsOnly(FailureReason.REJECTED_BY_API_SERVER);
   }
 
   @Test
@@ -256,6 +264,7 @@ class KubernetesFailureMapperTest {
   void throttlingCarriesRetryAfter() {
     ApiResponse.Rejected header =
         new ApiResponse.Rejected(
+            REQUEST,
             429,
             Optional.of(Duration.ofSeconds(7)),
             parsed(status("TooManyRequests", "slow down")));
@@ -305,7 +314,7 @@ class KubernetesFailureMapperTest {
   }
 
   private static ApiResponse.Rejected rejected(int code, String body) {
-    return new ApiResponse.Rejected(code, Optional.empty(), parsed(body));
+    return new ApiResponse.Rejected(REQUEST, code, Optional.empty(), parsed(body));
   }
 
   private static JsonObject parsed(String body) {

@@ -663,7 +663,8 @@ public class SimulatedCluster {
     return switch (httpStatus) {
       case 403 -> ApiFault.forbidden();
       case 409 -> ApiFault.conflict();
-      case 422 -> new ApiFault(WriteResponse.Rejected.because(422, "Invalid", "injected"), false);
+      case 422 ->
+          new ApiFault(WriteResponse.Rejected.invalid("spec", "Forbidden: injected"), false);
       case 429 -> ApiFault.throttled(Duration.ofSeconds(2));
       case 500 -> ApiFault.serverError();
       case 503 -> ApiFault.unavailable();

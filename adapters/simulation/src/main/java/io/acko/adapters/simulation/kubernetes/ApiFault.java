@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,8 @@ public record ApiFault(WriteResponse response, boolean applied) {
 
   public static ApiFault throttled(Duration retryAfter) {
     return new ApiFault(
-        new WriteResponse.Rejected(429, "TooManyRequests", "429 injected", Optional.of(retryAfter)),
+        new WriteResponse.Rejected(
+            429, "TooManyRequests", List.of(), "429 injected", Optional.of(retryAfter)),
         false);
   }
 
@@ -36,7 +38,10 @@ public record ApiFault(WriteResponse response, boolean applied) {
 
   /** Missing RBAC permissions. */
   public static ApiFault forbidden() {
-    return new ApiFault(WriteResponse.Rejected.because(403, "Forbidden", "injected"), false);
+    return new ApiFault(
+        WriteResponse.Rejected.because(
+            403, "Forbidden", "User \"operator\" cannot write this resource: injected"),
+        false);
   }
 
   /** The CRD is not served, for example while it is being replaced. */

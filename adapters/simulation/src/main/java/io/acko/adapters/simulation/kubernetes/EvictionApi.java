@@ -28,7 +28,7 @@ public final class EvictionApi {
     boolean isProtected =
         budgets.stream().anyMatch(budget -> protects(budget, store.get(key).orElseThrow()));
     if (isProtected) {
-      return Rejected.because(429, PROTECTED, key + " is protected by a PDB");
+      return Rejected.withCause(429, "TooManyRequests", PROTECTED, key + " is protected by a PDB");
     }
     Optional<StoredObject> pod = store.get(key).filter(expected::isMetBy);
     if (pod.isEmpty() || pod.get().terminating()) {

@@ -41,15 +41,13 @@ final class ImmutableFields {
             && differs(live, next, PvcController.isBound(live) ? OF_BOUND_CLAIMS : Set.of());
     if (set || pod || claim) {
       return Optional.of(
-          Rejected.because(
-              422, "Invalid", "spec: Forbidden: updates to fields that cannot change"));
+          Rejected.invalid("spec", "Forbidden: updates to fields that cannot change"));
     }
     Set<String> added = new TreeSet<>(next.map("metadata").list("finalizers").texts());
     added.removeAll(live.finalizers());
     return live.terminating() && !added.isEmpty()
         ? Optional.of(
-            Rejected.because(
-                422, "Invalid", "metadata.finalizers: Forbidden: no new finalizers can be added"))
+            Rejected.invalid("metadata.finalizers", "Forbidden: no new finalizers can be added"))
         : Optional.empty();
   }
 

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.spec.Quantity;
+import io.acko.domain.json.Quantity;
 import java.util.Optional;
 
 /**

@@ -120,8 +120,9 @@ public final class ObjectStore {
     FieldOwners.ApplyResult applied =
         live.owners().applied(kind, what.manager(), live.written(), what.body());
     if (!what.force() && !applied.conflicts().isEmpty()) {
-      return Rejected.because(
+      return Rejected.withCause(
           409,
+          "Conflict",
           FieldOwners.CONFLICT,
           key + ": conflicts with other field managers: " + applied.conflicts());
     }

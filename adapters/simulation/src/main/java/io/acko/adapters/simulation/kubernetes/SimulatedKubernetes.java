@@ -74,14 +74,22 @@ public final class SimulatedKubernetes {
 
   /** Stands for all validation of pods and pod templates that the operator does not repeat. */
   private static Optional<WriteResponse.Rejected> malformedPodSpec(JsonObject object) {
-    JsonObject spec = object.map("spec");
-    boolean malformed =
-        Stream.of(spec, spec.map("template").map("spec"))
-            .flatMap(pod -> pod.objects("tolerations"))
-            .anyMatch(one -> one.text("key").orElse("").contains(" "));
-    return malformed && !object.has("kind", Kinds.CLUSTER)
-        ? Optional.of(WriteResponse.Rejected.because(422, "Invalid", "tolerations: Invalid value"))
-        : Optional.empty();
+    boolean isPod = !object.map("spec").has("template");
+    JsonObject spec = (isPod ? object : object.map("spec").map("template")).map("spec");
+    List<String> keys = spec.objects("tolerations").map(one -> one.text("key").orElse("")).toList();
+    return keys.stream()
+        .filter(key -> key.contains(" ") && !object.has("kind", Kinds.CLUSTER))
+        .findFirst()
+        .map(
+            key ->
+                WriteResponse.Rejected.invalid(
+                    (isPod ? "" : "spec.template.")
+                        + "spec.tolerations["
+                        + keys.indexOf(key)
+                        + "].key",
+                    "Invalid value: \""
+                        + key
+                        + "\": name part must consist of alphanumeric characters"));
   }
 
   /** The admission plugins ServiceAccount and Priority forbid a pod that names a missing one. */
@@ -91,7 +99,19 @@ public final class SimulatedKubernetes {
         .filter(
             field ->
                 key.kind().equals(Kinds.POD) && object.map("spec").has(field, StoredObject.ABSENT))
-        .map(field -> WriteResponse.Rejected.because(403, "Forbidden", field + " was not found"))
+        .map(
+            field ->
+                WriteResponse.Rejected.because(
+                    403,
+                    "Forbidden",
+                    "pods \""
+                        + key.name()
+                        + "\" is forbidden: "
+                        + (field.equals("serviceAccountName")
+                            ? "error looking up service account "
+                                + StoredObject.ABSENT
+                                + ": not found"
+                            : "no PriorityClass with name " + StoredObject.ABSENT + " was found")))
         .findFirst();
   }
 

@@ -26,7 +26,8 @@ public final class StoreBackupClient implements BackupClient {
 
   @Override
   public StepOutcome create(BackupKey key, JsonObject spec) {
-    return WriteResponseMapper.of(store.create(StoreWriter.USER, at(key), at(key).with(spec)));
+    return WriteResponseMapper.of(
+        at(key), at(key).with(spec), store.create(StoreWriter.USER, at(key), at(key).with(spec)));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -163,6 +164,8 @@ public final class StoreBackupRepository implements BackupRepository {
             .overlaidBy(
                 JsonObject.of("metadata", JsonObject.of("labels", JsonObject.ofTexts(labels))));
     return WriteResponseMapper.of(
+        key,
+        object,
         api.write(
             FaultInjectingApi.Verb.CREATE,
             key,
@@ -189,7 +192,12 @@ public final class StoreBackupRepository implements BackupRepository {
       FaultInjectingApi.Verb verb, ObjectKey key, Supplier<WriteResponse> write) {
     return api.store().get(key).isEmpty()
         ? new StepOutcome.Conflict(key + " no longer exists")
-        : WriteResponseMapper.of(api.write(verb, key, write));
+        : WriteResponseMapper.of(
+            verb == FaultInjectingApi.Verb.STATUS
+                ? ApiRequest.Verb.WRITE_STATUS
+                : ApiRequest.Verb.WRITE,
+            key,
+            api.write(verb, key, write));
   }
 
   private static WriteCondition unchanged(BackupMetadata resource) {

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.application.port.kubernetes.ClusterEditor;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
@@ -21,6 +22,8 @@ final class StoreClusterEditor implements ClusterEditor {
   @Override
   public StepOutcome edit(ClusterKey key, WritePrecondition seen, JsonObject spec) {
     return WriteResponseMapper.of(
+        ApiRequest.Verb.WRITE,
+        ObjectKey.of(key),
         store.edit(
             StoreWriter.USER,
             ObjectKey.of(key),

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
@@ -23,6 +24,8 @@ public final class StoreForceRetryRequester implements ForceRetryRequester {
   public StepOutcome annotate(ClusterKey key, ForceRetryAnnotation token) {
     JsonValue value = JsonValue.of(token.value());
     return WriteResponseMapper.of(
+        ApiRequest.Verb.WRITE,
+        ObjectKey.of(key),
         store.edit(
             StoreWriter.USER,
             ObjectKey.of(key),

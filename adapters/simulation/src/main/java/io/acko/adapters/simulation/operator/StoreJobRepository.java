@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.domain.backup.job.BackupJob;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedJob;
@@ -48,6 +49,8 @@ public final class StoreJobRepository implements JobRepository {
             job.text("metadata", "namespace").orElseThrow(),
             job.text("metadata", "name").orElseThrow());
     return WriteResponseMapper.of(
+        key,
+        job,
         api.write(
             FaultInjectingApi.Verb.CREATE,
             key,
@@ -62,6 +65,8 @@ public final class StoreJobRepository implements JobRepository {
     return api.store().get(key).isEmpty()
         ? new StepOutcome.Unchanged()
         : WriteResponseMapper.of(
+            ApiRequest.Verb.DELETE,
+            key,
             api.write(
                 FaultInjectingApi.Verb.DELETE,
                 key,

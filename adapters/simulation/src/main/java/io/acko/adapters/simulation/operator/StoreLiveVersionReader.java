@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.LiveVersionReader;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
@@ -31,7 +32,12 @@ final class StoreLiveVersionReader implements LiveVersionReader {
 
   @Override
   public Result read(ClusterKey key, ObservedResourceVersions seen) {
-    if (api.failedRead().map(WriteResponseMapper::of).orElseGet(StepOutcome.Unchanged::new)
+    if (api.failedRead()
+            .map(
+                response ->
+                    WriteResponseMapper.of(
+                        ApiRequest.of(ApiRequest.Verb.READ, Kinds.CLUSTER), response))
+            .orElseGet(StepOutcome.Unchanged::new)
         instanceof StepOutcome.Failed(var why)) {
       return new Failed(why);
     }

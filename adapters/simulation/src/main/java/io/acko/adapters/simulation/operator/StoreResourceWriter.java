@@ -10,6 +10,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.application.port.kubernetes.ResourceWriter;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
@@ -21,13 +22,13 @@ import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
+import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -35,9 +36,6 @@ import java.util.function.UnaryOperator;
 
 /** Runs the operator's steps against the store. */
 final class StoreResourceWriter implements ResourceWriter {
-  /** The retry delay after a PDB rejects an eviction. */
-  private static final Duration BUDGET_PAUSE = Duration.ofSeconds(30);
-
   private final FaultInjectingApi api;
 
   StoreResourceWriter(FaultInjectingApi api) {
@@ -50,27 +48,41 @@ final class StoreResourceWriter implements ResourceWriter {
     return switch (step) {
       case WriteStep.Apply(var manifest, var uid, var version) ->
           checkOwner(
-              owner, step.target(), apply(key, manifest.body(), new WriteCondition(uid, version)));
+              owner, manifest, apply(key, manifest.body(), new WriteCondition(uid, version)));
       case WriteStep.PatchMetadata(var _, MetadataPatch patch, WritePrecondition precondition) ->
           conflictIfUnchanged(
               patch,
-              ifNotFound(WriteResponseMapper.of(amend(key, patch, precondition)), superseded(key)));
+              ifNotFound(
+                  WriteResponseMapper.of(
+                      ApiRequest.Verb.WRITE, key, amend(key, patch, precondition)),
+                  superseded(key)));
       case WriteStep.Delete(var _, WritePrecondition precondition, var _) ->
           ifNotFound(
-              WriteResponseMapper.of(delete(key, precondition)), new StepOutcome.Unchanged());
+              WriteResponseMapper.of(ApiRequest.Verb.DELETE, key, delete(key, precondition)),
+              new StepOutcome.Unchanged());
       case WriteStep.Scale(var _, var _, int replicas, WritePrecondition precondition, var _) ->
-          ifNotFound(WriteResponseMapper.of(rescale(key, replicas, precondition)), superseded(key));
+          ifNotFound(
+              WriteResponseMapper.of(
+                  ApiRequest.Verb.WRITE, key, rescale(key, replicas, precondition)),
+              superseded(key));
       case WriteStep.RecordConfigHash mark ->
-          ifNotFound(WriteResponseMapper.of(mark(key, mark)), superseded(key));
+          ifNotFound(
+              WriteResponseMapper.of(ApiRequest.Verb.WRITE, key, mark(key, mark)), superseded(key));
       case WriteStep.Annotate annotate ->
-          ifNotFound(WriteResponseMapper.of(annotate(key, annotate)), superseded(key));
+          ifNotFound(
+              WriteResponseMapper.of(ApiRequest.Verb.WRITE, key, annotate(key, annotate)),
+              superseded(key));
       case WriteStep.PatchPod(var _, var metadata, var seen) ->
           ifNotFound(
               WriteResponseMapper.of(
+                  key,
+                  JsonObject.of("metadata", metadata),
                   edit(key, seen, pod -> merged(pod, JsonObject.of("metadata", metadata)))),
               superseded(key));
       case WriteStep.SetReadinessGate setGate ->
-          ifNotFound(WriteResponseMapper.of(setGate(key, setGate)), superseded(key));
+          ifNotFound(
+              WriteResponseMapper.of(ApiRequest.Verb.WRITE_STATUS, key, setGate(key, setGate)),
+              superseded(key));
       case WriteStep.RestartPod(
               var _,
               WritePrecondition precondition,
@@ -88,7 +100,7 @@ final class StoreResourceWriter implements ResourceWriter {
     }
     return api.store()
         .review(StoreWriter.OPERATOR, key, step.manifest().body())
-        .map(WriteResponseMapper::of)
+        .map(rejected -> WriteResponseMapper.of(key, step.manifest().body(), rejected))
         .filter(StepOutcome.Failed.class::isInstance)
         .map(failed -> ((StepOutcome.Failed) failed).failure());
   }
@@ -102,7 +114,8 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   /** AlreadyExists is a retryable conflict for our own object, and a failure for a foreign one. */
-  private StepOutcome checkOwner(ClusterResource owner, ObjectRef ref, WriteResponse response) {
+  private StepOutcome checkOwner(ClusterResource owner, Manifest manifest, WriteResponse response) {
+    ObjectRef ref = manifest.ref();
     ObjectKey key = ObjectKey.of(owner.key().namespace(), ref);
     boolean disrupt =
         response instanceof WriteResponse.Rejected rejected
@@ -125,7 +138,7 @@ final class StoreResourceWriter implements ResourceWriter {
         ? new StepOutcome.Failed(
             new Failure.Rejected(
                 FailureReason.CONFLICTING_OWNER, key + " exists and has a different owner"))
-        : WriteResponseMapper.of(response);
+        : WriteResponseMapper.of(key, manifest.body(), response);
   }
 
   private WriteResponse delete(ObjectKey key, WritePrecondition precondition) {
@@ -210,9 +223,10 @@ final class StoreResourceWriter implements ResourceWriter {
   private StepOutcome disrupt(
       ObjectKey key, WritePrecondition precondition, WriteStep.RemovalMethod method) {
     return switch (method) {
-      case EVICT -> deferIfProtected(evict(key, precondition));
-      case DELETE -> WriteResponseMapper.of(delete(key, precondition));
-      case FORCE -> WriteResponseMapper.of(deleteByForce(key, precondition));
+      case EVICT -> WriteResponseMapper.of(ApiRequest.Verb.DELETE, key, evict(key, precondition));
+      case DELETE -> WriteResponseMapper.of(ApiRequest.Verb.DELETE, key, delete(key, precondition));
+      case FORCE ->
+          WriteResponseMapper.of(ApiRequest.Verb.DELETE, key, deleteByForce(key, precondition));
     };
   }
 
@@ -232,13 +246,6 @@ final class StoreResourceWriter implements ResourceWriter {
         key,
         expected,
         () -> new EvictionApi(api.store()).evict(StoreWriter.OPERATOR, key, expected));
-  }
-
-  private static StepOutcome deferIfProtected(WriteResponse response) {
-    return response instanceof WriteResponse.Rejected rejected
-            && rejected.reason().equals(EvictionApi.PROTECTED)
-        ? new StepOutcome.Deferred(rejected.message(), BUDGET_PAUSE)
-        : WriteResponseMapper.of(response);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ResourceVersion;
@@ -28,6 +29,8 @@ final class StoreStatusWriter implements StatusWriter {
     ObjectStatus next = new ObjectStatus.OfCluster(status);
     StepOutcome outcome =
         WriteResponseMapper.of(
+            ApiRequest.Verb.WRITE_STATUS,
+            key,
             api.write(
                 FaultInjectingApi.Verb.STATUS,
                 key,

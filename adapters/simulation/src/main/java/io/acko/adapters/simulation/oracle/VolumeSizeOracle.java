@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.spec.Quantity;
+import io.acko.domain.json.Quantity;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -165,8 +165,9 @@ class SimulatedStoreTest {
 
     assertThat(
             rejected(store.apply(StoreWriter.USER, unforcedApply, KEY, WriteCondition.ANY))
-                .reason())
-        .isEqualTo(FieldOwners.CONFLICT);
+                .answer()
+                .hasCause(FieldOwners.CONFLICT))
+        .isTrue();
     ObjectStore.ApplyRequest forcedApply =
         new ObjectStore.ApplyRequest("other", true, data("a", "2"));
     accepted(store.apply(StoreWriter.USER, forcedApply, KEY, WriteCondition.ANY));

@@ -55,8 +55,8 @@ public final class StoreContractEnvironment implements ContractEnvironment {
         .filter(name -> !name.matches("[-._a-zA-Z0-9]+"))
         .map(
             name ->
-                WriteResponse.Rejected.because(
-                    422, "Invalid", key + " data[" + name + "]: Invalid"))
+                WriteResponse.Rejected.invalid(
+                    "data[" + name + "]", "Invalid value: \"" + name + "\": not a valid key"))
         .findFirst();
   }
 

@@ -142,9 +142,9 @@ class LocalFailureTest {
     fail(
         SERVICE,
         METRICS,
-        new ApiFault(WriteResponse.Rejected.because(422, "Invalid", "injected"), false));
+        new ApiFault(WriteResponse.Rejected.invalid("spec", "Forbidden: injected"), false));
 
-    assertOnlyMonitoringIsDegraded("422 Invalid");
+    assertOnlyMonitoringIsDegraded("Forbidden: injected");
   }
 
   @Test

@@ -1,8 +1,7 @@
 package io.acko.adapters.testkit.apiserver;
 
-import io.acko.adapters.simulation.kubernetes.EvictionApi;
-import io.acko.adapters.simulation.kubernetes.FieldOwners;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
+import io.acko.domain.failure.ApiAnswer;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
@@ -27,15 +26,16 @@ final class StatusResponses {
 
   private static Response rejected(Optional<RequestTarget> target, Rejected rejected) {
     JsonObjectBuilder details = JsonObject.build();
-    target
-        .filter(one -> !rejected.reason().equals("InvalidPatch"))
-        .ifPresent(
-            one ->
-                details
-                    .put("name", one.name())
-                    .put("group", one.resource().group())
-                    .put("kind", one.resource().plural()));
-    cause(rejected).ifPresent(cause -> details.put("causes", JsonArray.of(cause)));
+    target.ifPresent(
+        one ->
+            details
+                .put("name", one.name())
+                .put("group", one.resource().group())
+                .put("kind", one.resource().plural()));
+    if (!rejected.causes().isEmpty()) {
+      details.put(
+          "causes", JsonArray.of(rejected.causes().stream().map(StatusResponses::cause).toList()));
+    }
     rejected.retryAfter().ifPresent(wait -> details.put("retryAfterSeconds", seconds(wait)));
     JsonObject status =
         JsonObject.build()
@@ -43,7 +43,7 @@ final class StatusResponses {
             .put("kind", "Status")
             .put("status", "Failure")
             .put("message", rejected.message())
-            .put("reason", reason(rejected))
+            .put("reason", rejected.reason())
             .put("code", rejected.code())
             .put("details", details.build())
             .build();
@@ -67,32 +67,12 @@ final class StatusResponses {
             .build());
   }
 
-  private static Optional<JsonObject> cause(Rejected rejected) {
-    return switch (rejected.reason()) {
-      case FieldOwners.CONFLICT, EvictionApi.PROTECTED ->
-          Optional.of(
-              JsonObject.build()
-                  .put("reason", rejected.reason())
-                  .put("message", rejected.message())
-                  .build());
-      case "Invalid" ->
-          Optional.of(
-              JsonObject.build()
-                  .put("reason", "FieldValueInvalid")
-                  .put("message", rejected.message())
-                  .put("field", rejected.message().replaceAll(":.*", ""))
-                  .build());
-      default -> Optional.empty();
-    };
-  }
-
-  private static String reason(Rejected rejected) {
-    return switch (rejected.reason()) {
-      case FieldOwners.CONFLICT -> "Conflict";
-      case EvictionApi.PROTECTED -> "TooManyRequests";
-      case "InvalidPatch" -> "Invalid";
-      default -> rejected.reason();
-    };
+  private static JsonObject cause(ApiAnswer.Cause cause) {
+    return JsonObject.build()
+        .put("reason", cause.type())
+        .put("message", cause.message())
+        .put("field", cause.field())
+        .build();
   }
 
   private static long seconds(Duration wait) {

@@ -29,7 +29,7 @@ final class WriteHandler {
   private static final String STRATEGIC = "application/strategic-merge-patch";
 
   private static final Rejected OTHER_UID =
-      Rejected.because(422, "Invalid", "metadata.uid: Invalid value: field is immutable");
+      Rejected.invalid("metadata.uid", " Invalid value: field is immutable");
 
   private final ObjectStore store;
   private final StoreWriter by;
@@ -92,8 +92,7 @@ final class WriteHandler {
     if (target.resource().is(Resource.Flag.VERSIONED_PUT)
         && body.text("metadata", "resourceVersion").isEmpty()
         && expected(body.map("metadata")).uid().map(live.get().uid()::equals).orElse(true)) {
-      return Rejected.because(
-          422, "Invalid", "metadata.resourceVersion: Invalid value: 0: must be specified");
+      return Rejected.invalid("metadata.resourceVersion", " Invalid value: 0: must be specified");
     }
     return changed(target, request, live.get(), body);
   }
@@ -121,7 +120,10 @@ final class WriteHandler {
       try {
         after = JsonPatches.apply(before, request.body().asList());
       } catch (IllegalArgumentException e) {
-        return Rejected.because(422, "InvalidPatch", String.valueOf(e.getMessage()));
+        return Rejected.because(
+            422,
+            "Invalid",
+            "the server rejected our request due to an error in our request: " + e.getMessage());
       }
     } else if (request.mediaType().startsWith(STRATEGIC)) {
       after = strategicMerge(before, request.body().asMap());

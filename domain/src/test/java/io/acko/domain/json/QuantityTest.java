@@ -1,4 +1,4 @@
-package io.acko.domain.spec;
+package io.acko.domain.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

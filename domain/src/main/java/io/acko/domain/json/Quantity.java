@@ -1,4 +1,4 @@
-package io.acko.domain.spec;
+package io.acko.domain.json;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

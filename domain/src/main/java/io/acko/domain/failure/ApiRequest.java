@@ -1,0 +1,27 @@
+package io.acko.domain.failure;
+
+import io.acko.domain.json.JsonObject;
+
+/**
+ * What was asked of the API server. {@link RejectionRules} needs it to decide whether the request
+ * itself is at fault.
+ *
+ * @param kind the kind of the object, such as {@code StatefulSet}
+ * @param body the fields that were sent; empty for a request that sends none, or a JSON Patch
+ */
+public record ApiRequest(Verb verb, String kind, JsonObject body) {
+  /** A request that sends no fields of an object. */
+  public static ApiRequest of(Verb verb, String kind) {
+    return new ApiRequest(verb, kind, JsonObject.EMPTY);
+  }
+
+  /** What the request does to the object. */
+  public enum Verb {
+    READ,
+    /** A creation, a server-side apply or a patch, or the dry run of one of these. */
+    WRITE,
+    WRITE_STATUS,
+    /** A deletion or a pod eviction. */
+    DELETE
+  }
+}
