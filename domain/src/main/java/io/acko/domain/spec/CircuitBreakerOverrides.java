@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 
 /**
  * {@code spec.circuitBreaker}, which overrides the operator's settings. Invalid values are ignored.
+ *
+ * <p>A delay below its minimum is raised to it. All clusters share the operator and its requests to
+ * the API server, so a cluster that retries without a pause would delay the others.
  */
 public record CircuitBreakerOverrides(
     Optional<Integer> threshold,
@@ -17,6 +20,12 @@ public record CircuitBreakerOverrides(
     Optional<Duration> maxBackoff,
     Optional<Duration> openDuration,
     Optional<Duration> maxOpenDuration) {
+
+  /** The minimum of {@code initialBackoff}. */
+  public static final Duration MIN_INITIAL_BACKOFF = Duration.ofSeconds(1);
+
+  /** The minimum of the other delays, at which a failing cluster can repeat indefinitely. */
+  public static final Duration MIN_REPEATED_DELAY = Duration.ofSeconds(30);
 
   private static final Pattern DURATION =
       Pattern.compile("(?:(\\d{1,6})h)?(?:(\\d{1,6})m)?(?:(\\d{1,6})s)?(?:(\\d{1,6})ms)?");
@@ -31,13 +40,17 @@ public record CircuitBreakerOverrides(
   }
 
   public CircuitBreakerConfig applyTo(CircuitBreakerConfig operator) {
-    Duration initial = initialBackoff.orElse(operator.backoff().initial());
-    Duration cap = maxBackoff.orElse(operator.backoff().cap());
+    Duration initial = atLeast(MIN_INITIAL_BACKOFF, initialBackoff).orElse(operator.backoff().initial());
+    Duration cap = atLeast(MIN_REPEATED_DELAY, maxBackoff).orElse(operator.backoff().cap());
     return new CircuitBreakerConfig(
         threshold.orElse(operator.threshold()),
         new Backoff(initial, cap.compareTo(initial) < 0 ? initial : cap),
-        openDuration.orElse(operator.openDuration()),
-        maxOpenDuration.orElse(operator.maxOpenDuration()));
+        atLeast(MIN_REPEATED_DELAY, openDuration).orElse(operator.openDuration()),
+        atLeast(MIN_REPEATED_DELAY, maxOpenDuration).orElse(operator.maxOpenDuration()));
+  }
+
+  private static Optional<Duration> atLeast(Duration minimum, Optional<Duration> delay) {
+    return delay.map(given -> given.compareTo(minimum) < 0 ? minimum : given);
   }
 
   /** Parses {@code 1h30m}, {@code 45s} or {@code 500ms}; empty for zero and for invalid input. */

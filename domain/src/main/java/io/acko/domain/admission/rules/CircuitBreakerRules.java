@@ -32,7 +32,16 @@ final class CircuitBreakerRules {
               input ->
                   Stream.concat(
                       inverted(input, "initialBackoff", "maxBackoff"),
-                      inverted(input, "openDuration", "maxOpenDuration"))));
+                      inverted(input, "openDuration", "maxOpenDuration"))),
+          ValidationRule.warning(
+              "breaker-time-too-short",
+              BREAKER + "*",
+              "{} is below the minimum, so the operator uses {}",
+              "raise this value to the minimum, or remove it",
+              input ->
+                  Stream.concat(
+                      below(CircuitBreakerOverrides.MIN_INITIAL_BACKOFF, input, "initialBackoff"),
+                      below(CircuitBreakerOverrides.MIN_REPEATED_DELAY, input, "maxBackoff", "openDuration", "maxOpenDuration"))));
 
   private CircuitBreakerRules() {}
 
@@ -42,6 +51,13 @@ final class CircuitBreakerRules {
 
   private static Optional<Duration> time(SpecField field) {
     return field.text().flatMap(CircuitBreakerOverrides::duration);
+  }
+
+  private static Stream<RuleMatch> below(Duration minimum, ValidationInput input, String... names) {
+    return Stream.of(names)
+        .map(name -> breaker(input).at(name))
+        .filter(field -> time(field).filter(given -> given.compareTo(minimum) < 0).isPresent())
+        .map(field -> field.invalid(minimum.toSeconds() + "s"));
   }
 
   private static Stream<RuleMatch> inverted(ValidationInput input, String shorter, String longer) {

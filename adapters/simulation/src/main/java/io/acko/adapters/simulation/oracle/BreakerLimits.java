@@ -13,6 +13,7 @@ import java.util.List;
 public final class BreakerLimits {
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+  private static final Duration LOWEST_MAX_BACKOFF = Duration.ofSeconds(30);
   private static final Duration MAX_OPEN_DURATION = Duration.ofHours(4);
 
   private BreakerLimits() {}
@@ -29,12 +30,12 @@ public final class BreakerLimits {
   }
 
   static Duration initialBackoff(JsonObject spec) {
-    return overrides(spec).initialBackoff().orElse(INITIAL_BACKOFF);
+    return Collections.max(List.of(overrides(spec).initialBackoff().orElse(INITIAL_BACKOFF), INITIAL_BACKOFF));
   }
 
   static Duration maxBackoff(JsonObject spec) {
     return Collections.max(
-        List.of(overrides(spec).maxBackoff().orElse(MAX_BACKOFF), initialBackoff(spec)));
+        List.of(overrides(spec).maxBackoff().orElse(MAX_BACKOFF), initialBackoff(spec), LOWEST_MAX_BACKOFF));
   }
 
   private static CircuitBreakerOverrides overrides(JsonObject spec) {

@@ -255,7 +255,7 @@ values:
   cluster.spec.bootstrap.sets: {with: *bucket}
   cluster.spec.circuitBreaker.failureThreshold: {to: [3]}
   cluster.spec.circuitBreaker.initialBackoff: {to: [4s]}
-  cluster.spec.circuitBreaker.maxBackoff: {to: [8s]}
+  cluster.spec.circuitBreaker.maxBackoff: {to: [40s]}
   cluster.spec.circuitBreaker.maxOpenDuration: {to: [35m]}
   cluster.spec.circuitBreaker.openDuration: {to: [3m]}
 
