@@ -206,15 +206,15 @@ spec:
             summary: The last backup is too old
             description: 'Schedule {{ $labels.schedule }} should have completed a backup of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} {{ $value | humanizeDuration }} ago. Run kubectl describe aerospikebackupschedule for the cause.'
             runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikebackuptooold'
-        - alert: AerospikeBackupScheduleFailing
+        - alert: AerospikeBackupScheduleNotReady
           expr: |-
             max by (namespace, exported_namespace, name, schedule) (acko_backup_schedule_ready) == 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: A backup schedule is failing
+            summary: A backup schedule is not ready
             description: 'Schedule {{ $labels.schedule }} of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} is not ready. Run kubectl describe aerospikebackupschedule for the cause.'
-            runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikebackupschedulefailing'
+            runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikebackupschedulenotready'
         - alert: AerospikeClusterPausedLong
           expr: |-
             time() - max by (namespace, exported_namespace, name) (acko_cluster_paused_timestamp_seconds > 0) > 86400

@@ -46,15 +46,10 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
     this.problems = problems;
   }
 
-  /**
-   * Enqueues a resource that was added, changed or deleted, and for a backup the schedules of its
-   * cluster.
-   */
+  /** Enqueues a resource that was added, changed or deleted, and those that it can affect. */
   public void changed(BackupResource resource) {
     changed(resource.metadata().key());
-    if (resource instanceof BackupResource.Backup) {
-      reconcile.schedulesOf(resource.cluster()).forEach(this::changed);
-    }
+    reconcile.affectedBy(resource).forEach(this::changed);
   }
 
   @Override

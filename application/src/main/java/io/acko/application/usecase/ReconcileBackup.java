@@ -23,7 +23,6 @@ import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupKey;
-import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -87,10 +86,19 @@ public final class ReconcileBackup {
     };
   }
 
-  /** Returns the schedules of a cluster; none before the cache is filled. */
-  public List<BackupKey> schedulesOf(ClusterKey cluster) {
-    return resources.list(cluster.namespace()).known().orElse(List.of()).stream()
-        .filter(one -> one instanceof BackupResource.Schedule && one.cluster().equals(cluster))
+  /**
+   * Returns the resources that a change of this one can affect; none before the cache is filled. A
+   * schedule reports on its backups, and a new backup or restore can end the retries of another.
+   */
+  public List<BackupKey> affectedBy(BackupResource changed) {
+    return resources.list(changed.cluster().namespace()).known().orElse(List.of()).stream()
+        .filter(one -> one.cluster().equals(changed.cluster()))
+        .filter(one -> !one.metadata().key().equals(changed.metadata().key()))
+        .filter(
+            one ->
+                one instanceof BackupResource.Schedule
+                    ? changed instanceof BackupResource.Backup
+                    : one.isWaitingToRetry())
         .map(one -> one.metadata().key())
         .toList();
   }

@@ -292,7 +292,7 @@ class RealAbsctlTest {
     await().untilAsserted(() -> assertThat(info("sindex-list:")).contains("indexname=all"));
 
     assertThat(failure(run(backup())))
-        .startsWith("PERMANENT InvalidSpec: Cannot back up namespace test")
+        .startsWith("TRANSIENT JobFailed: Cannot back up namespace test")
         .contains("sindex-delete", "enable-index: true");
 
     assertThat(info("sindex-delete:namespace=test;indexname=all")).isEqualToIgnoringCase("ok");

@@ -66,7 +66,7 @@ class S3StoreTest extends StoreContract {
     runner.secret.putAll(SeaweedFs.keys(id, secret));
 
     assertThat(failure(run(NEWEST)))
-        .startsWith("PERMANENT StoreAccessDenied")
+        .startsWith("TRANSIENT StoreAccessDenied")
         .contains(code)
         .isEqualTo(failure(attempt("nightly", 1)));
   }
@@ -76,7 +76,9 @@ class S3StoreTest extends StoreContract {
     runner.secret.putAll(SeaweedFs.keys("admin-id\n", "admin-secret"));
     runner.variables.put("RCLONE_LOW_LEVEL_RETRIES", "1");
 
-    assertThat(failure(run(NEWEST))).startsWith("PERMANENT").contains("line break");
+    assertThat(failure(run(NEWEST)))
+        .startsWith("TRANSIENT StoreAccessDenied")
+        .contains("line break");
   }
 
   @Test
@@ -94,15 +96,15 @@ class S3StoreTest extends StoreContract {
 
     assertThat(restore(id)).isInstanceOf(JobResult.Restored.class);
     assertThat(failure(attempt("nightly", 2)))
-        .startsWith("PERMANENT StoreAccessDenied: Cannot write");
+        .startsWith("TRANSIENT StoreAccessDenied: Cannot write");
   }
 
   @Test
   void missingBucketIsPermanentAndIsNotCreated() throws Exception {
     destination = store.destination("absent", prefix);
 
-    assertThat(failure(attempt("nightly", 1))).startsWith("PERMANENT BucketNotFound");
-    assertThat(failure(run(NEWEST))).startsWith("PERMANENT BucketNotFound");
+    assertThat(failure(attempt("nightly", 1))).startsWith("TRANSIENT BucketNotFound");
+    assertThat(failure(run(NEWEST))).startsWith("TRANSIENT BucketNotFound");
   }
 
   @Test
@@ -129,8 +131,8 @@ class S3StoreTest extends StoreContract {
     "200, '', TRANSIENT StoreUnavailable",
     "503, <Error><Code>SlowDown</Code></Error>, TRANSIENT StoreUnavailable",
     "403, <Error><Code>RequestTimeTooSkewed</Code></Error>, TRANSIENT StoreUnavailable",
-    "403, <Error><Code>A</Code><Message>admin-id admin-secret</Message></Error>, PERMANENT",
-    "404, Not Found, PERMANENT BucketNotFound"
+    "403, <Error><Code>A</Code><Message>admin-id admin-secret</Message></Error>, TRANSIENT StoreAccessDenied",
+    "404, Not Found, TRANSIENT BucketNotFound"
   })
   void brokenEndpointIsNeverAnEmptyStore(int status, String body, String expected)
       throws Exception {

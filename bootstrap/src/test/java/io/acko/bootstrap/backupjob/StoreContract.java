@@ -152,7 +152,7 @@ abstract class StoreContract {
   void emptyStoreHasNoBackup() throws Exception {
     assertThat(run(NEWEST)).isEqualTo(new JobResult.NoBackup());
     assertThat(failure(run(new JobTask.Find(Optional.of(SampleJobs.ID)))))
-        .startsWith("PERMANENT BackupNotFound");
+        .startsWith("TRANSIENT BackupNotFound");
   }
 
   @Test
@@ -200,7 +200,7 @@ abstract class StoreContract {
     assertThat(failure(restore(id))).contains("BackupDamaged", "2.asb is missing");
     write(id + "/test/0_test_1.asb", "fIrst");
     assertThat(failure(restore(id)))
-        .startsWith("PERMANENT BackupDamaged")
+        .startsWith("TRANSIENT BackupDamaged")
         .contains("1.asb does not match its checksum");
     assertThat(runner.programs().resolve("restored")).doesNotExist();
   }
@@ -213,7 +213,7 @@ abstract class StoreContract {
         "rclone cat %s | sed -E 's/(: ?)100,/\\1101,/' >m; rclone copyto -I m %1$s"
             .formatted(manifest));
 
-    assertThat(failure(run(NEWEST))).startsWith("PERMANENT BackupDamaged");
+    assertThat(failure(run(NEWEST))).startsWith("TRANSIENT BackupDamaged");
   }
 
   @Test
@@ -262,6 +262,6 @@ abstract class StoreContract {
     assertThat(found.warnings()).hasSize(1);
 
     runner.shell(header + remote("tuesday/a.asb"));
-    assertThat(failure(run(NEWEST))).startsWith("PERMANENT BackupNotFound");
+    assertThat(failure(run(NEWEST))).startsWith("TRANSIENT BackupNotFound");
   }
 }

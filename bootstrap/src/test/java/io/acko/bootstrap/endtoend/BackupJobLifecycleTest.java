@@ -104,12 +104,12 @@ class BackupJobLifecycleTest {
     createCluster();
     BackupKey backup = apply(BackupKind.BACKUP, "destination: " + STORE);
 
-    end(backup, 1, "BucketNotFound The bucket does not exist");
+    end(backup, 1, "InvalidSpec The request is invalid");
 
-    awaitReason(backup, "BucketNotFound");
+    awaitReason(backup, "InvalidSpec");
     assertNoWrites();
     assertThat(status(backup).phase()).isEqualTo(BackupPhase.FAILED);
-    assertThat(rig.events("BucketNotFound")).hasSize(1);
+    assertThat(rig.events("InvalidSpec")).hasSize(1);
     assertThat(rig.isConverged(CLUSTER)).isTrue();
 
     force(backup);
@@ -123,9 +123,7 @@ class BackupJobLifecycleTest {
     createCluster();
     BackupKey restore = apply(BackupKind.RESTORE, "source: " + STORE);
     end(restore, 0, "{'result':'NoBackup'}");
-    awaitReason(restore, "BackupNotFound");
-
-    force(restore);
+    awaitStatus(restore, status -> status.attempts().count() == 2);
     end(restore, 0, report("Found", OLD, 0));
     end(
         restore,

@@ -41,6 +41,12 @@ public record BackupObservation(
     return new BackupObservation(written, neighbors, cluster, job, cron, Optional.of(failed), now);
   }
 
+  /** Returns what is known about another resource of the same cluster, which excludes its Job. */
+  BackupObservation of(BackupResource other) {
+    return new BackupObservation(
+        other, neighbors, cluster, ObservedJob.NONE, cron, Optional.empty(), now);
+  }
+
   /** Returns the other resources of a kind in the namespace, oldest first. */
   <T extends BackupResource> Stream<T> others(Class<T> kind) {
     return neighbors.stream()

@@ -7,7 +7,6 @@ import io.acko.domain.backup.job.JobResults;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
-import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerConfig;
@@ -30,8 +29,8 @@ import io.acko.domain.plan.Requeue;
 import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.JobAttempts;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +54,11 @@ final class JobAttemptPolicy {
 
   /** Annotation of a Job: a JSON object that says which attempt it is. */
   static final String ATTEMPT = "acko.io/attempt";
+
+  /** The note on a restore's Job that says whether an earlier attempt may have written records. */
+  static final String REPEATED = "repeated";
+
+  private static final String ATTEMPT_FAILED = "AttemptFailed";
 
   /** Jobs and clusters are polled, less often the longer the wait has lasted. */
   private static final Duration MIN_POLL = Duration.ofSeconds(1);
@@ -93,10 +97,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * An open breaker has no timed trials, because users do not expect a failed backup or restore to
-   * run hours later. The exception is a bootstrap, for which a whole cluster waits. The operator
-   * version is not an input for the same reason. Each new backup gives a schedule's retention
-   * another try.
+   * The operator version is not an input, because users do not expect a failed backup or restore to
+   * run after an upgrade. Each new backup gives a schedule's retention another try.
    */
   private static CircuitBreakerDecision permit(
       BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
@@ -105,24 +107,43 @@ final class JobAttemptPolicy {
         observed.resource() instanceof BackupResource.Schedule schedule
             ? RetentionPolicy.trigger(schedule, observed).orElse("")
             : "";
-    CircuitBreakerDecision decision =
-        breaker.permit(
-            ReconcileInputHash.of(owner.uid().text(), owner.generation(), references, ""),
-            owner.retryTokens().stream().findFirst(),
-            observed.now(),
-            config);
-    return decision instanceof CircuitBreakerDecision.Trial
-            && breaker.state() instanceof BreakerOpenState open
-            && !hasTrials(observed.resource(), open)
-        ? new CircuitBreakerDecision.Deny(
-            new CircuitBreakerTransition(breaker, List.of()), open.nextTrial())
-        : decision;
+    return breaker.permit(
+        ReconcileInputHash.of(owner.uid().text(), owner.generation(), references, ""),
+        owner.retryTokens().stream().findFirst(),
+        observed.now(),
+        config);
   }
 
-  private static boolean hasTrials(BackupResource resource, BreakerOpenState open) {
-    return resource instanceof BackupResource.Restore restore
-        && restore.metadata().labels().containsKey(ObjectNames.CLUSTER_UID_LABEL)
-        && open.cause() == BreakerOpenCause.CONSECUTIVE_FAILURES;
+  /** Returns whether a restore that is waiting for a retry will not make it. */
+  static boolean stopsRetrying(BackupResource.Restore restore, BackupObservation observed) {
+    return restore.isWaitingToRetry()
+        && RetryLimits.reasonToStop(
+                observed.of(restore),
+                restore.attempts().breaker(),
+                restore.status().clusterUid().isPresent())
+            .isPresent();
+  }
+
+  /** Returns why the failures that this breaker has recorded are not retried. */
+  private Optional<String> reasonToStop(CircuitBreaker breaker) {
+    if (breaker.isClean()) {
+      return Optional.empty();
+    }
+    boolean mayHaveWritten =
+        BackupPlanner.transferStatus(observed.resource())
+                .flatMap(BackupStatus::clusterUid)
+                .isPresent()
+            && !isOnlyAttemptWithoutWrites();
+    return RetryLimits.reasonToStop(observed, breaker, mayHaveWritten)
+        .or(() -> Optional.of(RetryLimits.NO_RETRY).filter(_ -> hasFailed()));
+  }
+
+  /** The phase {@code Failed} stays until a spec change or a forced retry resets the breaker. */
+  private boolean hasFailed() {
+    return !permit.breaker().isClean()
+        && BackupPlanner.transferStatus(observed.resource())
+            .filter(status -> status.phase() == BackupPhase.FAILED)
+            .isPresent();
   }
 
   /**
@@ -143,8 +164,9 @@ final class JobAttemptPolicy {
     if (stored.activeJob().isPresent()) {
       return follow(ended, report);
     }
-    if (permit instanceof CircuitBreakerDecision.Deny) {
-      return report.apply(backOff(permit.breaker()));
+    if (permit instanceof CircuitBreakerDecision.Deny
+        || reasonToStop(permit.breaker()).isPresent()) {
+      return report.apply(withoutAttempt());
     }
     String missing =
         "AerospikeCluster "
@@ -155,6 +177,16 @@ final class JobAttemptPolicy {
         .map(report)
         .or(() -> observed.cluster().filter(one -> !one.resource().deleting()).map(next))
         .orElseGet(() -> report.apply(waiting(BackupReason.CLUSTER_NOT_FOUND, missing)));
+  }
+
+  /** A trial that is due but is not made must not leave the breaker half-open. */
+  private JobProgress withoutAttempt() {
+    JobProgress progress = backOff(stored.breaker());
+    boolean failsNow =
+        progress.state() == JobProgress.State.FAILED
+            && !hasFailed()
+            && BackupPlanner.transferStatus(observed.resource()).isPresent();
+    return failsNow ? withWarning(progress) : progress;
   }
 
   private BackupPlan follow(
@@ -181,9 +213,9 @@ final class JobAttemptPolicy {
    * An attempt that runs into a timeout lasts longer than its backoff, and would hide the cause.
    */
   private String withLastFailure(String message) {
-    return permit.breaker().state() instanceof BreakerClosedState closed && closed.failures() > 0
-        ? withoutPeriod(message) + ". The last attempt failed: " + closed.message()
-        : message;
+    return permit.breaker().isClean()
+        ? message
+        : withoutPeriod(message) + ". The last attempt failed: " + permit.breaker().message();
   }
 
   /** A Job that cannot start is shown as waiting, so that nothing waits for it. */
@@ -203,20 +235,31 @@ final class JobAttemptPolicy {
     return running(BackupReason.JOB_RUNNING, withLastFailure("Job " + name + step));
   }
 
+  /** Returns whether neither the active attempt of a restore nor an earlier one wrote a record. */
+  boolean isOnlyAttemptWithoutWrites() {
+    return stored.activeJob().isPresent() && hasNotStarted() && !notes().isTrue(REPEATED);
+  }
+
   /**
    * Returns whether the active attempt is known to have restored no record: its Job was refused, an
    * earlier container failed, or the pod cannot start.
    */
-  boolean hasNotStarted() {
+  private boolean hasNotStarted() {
     Optional<Failure> rejection = observed.rejectionOf(BackupWrite.CreateJob.class);
     if (rejection.isPresent()) {
       return REFUSED.contains(rejection.get().reason());
     }
-    List<JsonObject> pods = observed.job().job().map(this::podsOf).orElse(List.of());
-    return number() == stored.count()
-        && (observed.job().warning().filter(one -> one.reason().equals("FailedCreate")).isPresent()
-            || !pods.isEmpty())
-        && pods.stream().allMatch(JobResults::hasNotStarted);
+    Optional<JsonObject> job = observed.job().job().filter(_ -> number() == stored.count());
+    if (job.isEmpty()) {
+      return false;
+    }
+    List<JsonObject> pods = podsOf(job.get());
+    if (!pods.isEmpty()) {
+      return pods.stream().allMatch(JobResults::hasNotStarted);
+    }
+    // The event also remains if a pod was created later, has run and was deleted.
+    return observed.job().warning().filter(one -> one.reason().equals("FailedCreate")).isPresent()
+        && !JobResults.hasCountedPod(job.get());
   }
 
   private List<JsonObject> podsOf(JsonObject job) {
@@ -376,16 +419,15 @@ final class JobAttemptPolicy {
   JobProgress failed(Failure failure) {
     CircuitBreakerTransition transition = permit.breaker().failed(failure, observed.now(), config);
     JobProgress progress = backOff(transition.next());
+    boolean failsNow = progress.state() == JobProgress.State.FAILED && !hasFailed();
+    return failsNow || !transition.events().isEmpty() ? withWarning(progress) : progress;
+  }
+
+  private JobProgress withWarning(JobProgress progress) {
+    String reason =
+        progress.state() == JobProgress.State.FAILED ? progress.reason() : ATTEMPT_FAILED;
     List<BackupWrite> writes = new ArrayList<>();
-    if (!transition.events().isEmpty()) {
-      boolean open = progress.state() == JobProgress.State.FAILED;
-      writes.add(
-          event(
-              ClusterEvent.Severity.WARNING,
-              open ? failure.reason().text() : "AttemptFailed",
-              progress.message(),
-              stored.count()));
-    }
+    writes.add(event(ClusterEvent.Severity.WARNING, reason, progress.message(), stored.count()));
     writes.addAll(progress.writes());
     return new JobProgress(
         progress.state(),
@@ -405,56 +447,60 @@ final class JobAttemptPolicy {
   }
 
   private JobProgress backOff(CircuitBreaker breaker) {
-    List<BackupWrite> writes = cleanUp();
-    return switch (breaker.state()) {
-      case BreakerClosedState closed -> {
-        Instant next = closed.nextAttempt().orElse(observed.now());
-        yield new JobProgress(
-            JobProgress.State.WAITING,
-            BackupReason.RETRY_PENDING.text(),
-            "%s. Failure %d of at most %d; the next attempt is at %s"
-                .formatted(
-                    withoutPeriod(closed.message()),
-                    closed.failures(),
-                    config.threshold(),
-                    next.truncatedTo(ChronoUnit.SECONDS)),
-            idle(breaker),
-            writes,
-            Requeue.at(next));
-      }
-      case BreakerOpenState open -> stalled(breaker, open, writes);
-      case BreakerHalfOpenState(var open) -> stalled(breaker, open, writes);
-    };
+    return reasonToStop(breaker)
+        .map(why -> stopped(breaker, why))
+        .orElseGet(() -> retryPending(breaker));
   }
 
-  private JobProgress stalled(
-      CircuitBreaker breaker, BreakerOpenState open, List<BackupWrite> writes) {
-    boolean hasTrials = hasTrials(observed.resource(), open);
-    String message = withoutPeriod(open.message()) + ". " + remedy(open, hasTrials);
+  private JobProgress retryPending(CircuitBreaker breaker) {
+    Instant next =
+        switch (breaker.state()) {
+          case BreakerClosedState closed -> closed.nextAttempt().orElse(observed.now());
+          case BreakerOpenState open -> open.nextTrial();
+          case BreakerHalfOpenState(var open) -> open.nextTrial();
+        };
+    Optional<FailureReason> reason = RemediationHints.lastReason(breaker);
+    String message =
+        "%s. Failure %d%s; the next attempt is at %s%s"
+            .formatted(
+                withoutPeriod(breaker.message()),
+                breaker.state().failures(),
+                reason.map(one -> " (" + one.text() + ")").orElse(""),
+                next.truncatedTo(ChronoUnit.SECONDS),
+                reason.map(one -> ". " + RemediationHints.forReason(one)).orElse(""));
     return new JobProgress(
-        JobProgress.State.FAILED,
-        open.reason().text(),
+        JobProgress.State.WAITING,
+        BackupReason.RETRY_PENDING.text(),
         message,
         idle(breaker),
-        writes,
-        hasTrials ? Requeue.at(open.nextTrial()) : Requeue.ON_CHANGE);
+        cleanUp(),
+        Requeue.at(next));
   }
 
-  private String remedy(BreakerOpenState open, boolean hasTrials) {
+  private JobProgress stopped(CircuitBreaker breaker, String why) {
+    Optional<FailureReason> reason = RemediationHints.lastReason(breaker);
+    return new JobProgress(
+        JobProgress.State.FAILED,
+        reason.map(FailureReason::text).orElse(ATTEMPT_FAILED),
+        withoutPeriod(breaker.message()) + ". " + remedy(reason, why),
+        idle(breaker),
+        cleanUp(),
+        Requeue.ON_CHANGE);
+  }
+
+  private String remedy(Optional<FailureReason> reason, String whyStopped) {
     String kind = owner.key().kind().kind();
     // A forced retry cannot cure a validation error, and the location of a backup is immutable.
     if (BackupPlanner.validate(observed).isPresent()) {
       return "Correct the spec, or create a new " + kind + " if the field cannot be changed";
     }
-    if (open.reason() == FailureReason.ALREADY_ACCEPTED) {
-      return RemediationHints.forReason(open.reason());
+    if (reason.equals(Optional.of(FailureReason.ALREADY_ACCEPTED))) {
+      return RemediationHints.forReason(FailureReason.ALREADY_ACCEPTED);
     }
-    return "%s %s, run: kubectl annotate %s %s -n %s %s=true"
+    return "%s%s. To retry, run: kubectl annotate %s %s -n %s %s=true"
         .formatted(
-            RemediationHints.forReason(open.reason()),
-            hasTrials
-                ? "To retry before " + open.nextTrial().truncatedTo(ChronoUnit.SECONDS)
-                : "To retry",
+            reason.map(one -> RemediationHints.forReason(one) + " ").orElse(""),
+            whyStopped,
             kind.toLowerCase(Locale.ROOT),
             owner.name(),
             owner.key().namespace(),

@@ -33,7 +33,7 @@ record JobProgress(
     WAITING,
     RUNNING,
     SUCCEEDED,
-    /** The circuit breaker is open. */
+    /** The operator has stopped retrying. */
     FAILED
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.backup;
 
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Load;
 import io.acko.domain.disruption.checks.BackupChecks;
@@ -18,6 +19,7 @@ import io.acko.domain.spec.RestoreSpec;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.BackupSummary;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +35,8 @@ import java.util.stream.Collectors;
 final class RestorePolicy {
   private static final String CLUSTER_KEY = "clusterKey";
 
-  /** Whether an earlier attempt may have written to the same cluster. */
-  private static final String REPEATED = "repeated";
+  /** Longer than the lag of a cache, so that no other Job starts together with a trial. */
+  private static final Duration BEFORE_TRIAL = Duration.ofSeconds(30);
 
   private final BackupResource.Restore restore;
   private final BackupObservation observed;
@@ -50,13 +52,24 @@ final class RestorePolicy {
   private record Source(
       BackupDestination destination, Optional<BackupId> id, BackupJobSettings settings) {}
 
-  /** Returns whether a restore runs or will run. One that still lacks its backup does not count. */
+  /**
+   * Returns whether a restore runs or will run soon. One that still lacks its backup does not
+   * count.
+   */
   static boolean isInProgress(BackupResource.Restore restore, BackupObservation observed) {
     return switch (restore.status().phase()) {
       case RUNNING -> true;
-      case PENDING -> source(restore, observed).isPresent();
+      case PENDING ->
+          source(restore, observed).isPresent()
+              && !isBetweenTrials(restore, observed.now())
+              && !JobAttemptPolicy.stopsRetrying(restore, observed);
       case COMPLETED, FAILED -> false;
     };
+  }
+
+  private static boolean isBetweenTrials(BackupResource.Restore restore, Instant now) {
+    return restore.attempts().breaker().state() instanceof BreakerOpenState open
+        && now.plus(BEFORE_TRIAL).isBefore(open.nextTrial());
   }
 
   /** Returns whether a restore has written to a cluster, and neither it nor a later one ended. */
@@ -171,7 +184,10 @@ final class RestorePolicy {
             new JobTask.Restore(
                 backup.id(), cluster.servers(), names, spec.sets(), spec.existingRecords()),
             source,
-            JsonObject.build().put(CLUSTER_KEY, cluster.key()).put(REPEATED, repeated).build());
+            JsonObject.build()
+                .put(CLUSTER_KEY, cluster.key())
+                .put(JobAttemptPolicy.REPEATED, repeated)
+                .build());
     return started.createsJob()
         ? report(
             started,
@@ -329,7 +345,7 @@ final class RestorePolicy {
     List<String> warnings = new ArrayList<>(backup.warnings());
     warnings.addAll(restored.warnings());
     if (existed > 0 && expectsNoRecords()) {
-      if (!job.notes().isTrue(REPEATED)) {
+      if (!job.notes().isTrue(JobAttemptPolicy.REPEATED)) {
         return failed(
             FailureReason.NAMESPACE_NOT_EMPTY,
             "Clients wrote records during the restore, and those were kept (" + counts + ")");
@@ -402,9 +418,8 @@ final class RestorePolicy {
    * If the only attempt has ended before its first write, the next one checks for records again.
    */
   private BackupPlan report(JobProgress progress) {
-    boolean ended =
-        restore.attempts().activeJob().isPresent() && progress.attempts().activeJob().isEmpty();
-    boolean untouched = ended && job.hasNotStarted() && !job.notes().isTrue(REPEATED);
+    boolean untouched =
+        progress.attempts().activeJob().isEmpty() && job.isOnlyAttemptWithoutWrites();
     return report(progress, untouched ? restore.status().withoutAttempt() : restore.status());
   }
 

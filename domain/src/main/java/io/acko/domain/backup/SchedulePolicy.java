@@ -348,10 +348,14 @@ final class SchedulePolicy {
             backup.metadata().name(), backup.status().phase().text(), backup.status().detail());
   }
 
-  /** A pod on a lost Kubernetes node can block its own backup for ever, but not the next ones. */
+  /**
+   * Returns the backup that the next one has to wait for. A backup that waits for a retry is
+   * replaced by the next one instead. A pod on a lost Kubernetes node can block its own backup for
+   * ever, but not the next ones.
+   */
   private Optional<BackupResource.Backup> unfinished() {
     return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING)
-        .filter(backup -> !backup.status().awaitsFormerJob())
+        .filter(backup -> !backup.status().awaitsFormerJob() && !backup.isWaitingToRetry())
         .findFirst();
   }
 

@@ -34,7 +34,8 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
   /** Returns empty during a routine wait, and after a single quick failure. */
   Optional<Obstacle> obstacle() {
     String subject = "AerospikeBackup " + backup.metadata().name();
-    boolean failing = backup.keepsFailing() || waitsAfterALongAttempt();
+    boolean failing =
+        backup.attempts().breaker().state().failures() > 1 || waitsAfterALongAttempt();
     if (cannotStart() && (failing || !now.isBefore(endOfGrace()))) {
       return Optional.of(
           new Obstacle(BackupReason.JOB_CANNOT_START, subject + backup.status().detail()));
@@ -42,8 +43,8 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
     if (failing) {
       return Optional.of(
           new Obstacle(
-              BackupReason.BACKUP_FAILED,
-              subject + " has failed and is being retried" + backup.status().detail()));
+              BackupReason.RETRY_PENDING,
+              subject + " is being retried" + backup.status().detail()));
     }
     return Optional.empty();
   }

@@ -38,13 +38,17 @@ public enum FailureReason implements ApiEnum {
   POD_NOT_STARTED("PodNotStarted", FailureKind.TRANSIENT),
   POD_NOT_CREATED("PodNotCreated", FailureKind.TRANSIENT),
   NO_IPV4_ADDRESS("NoIPv4Address", FailureKind.TRANSIENT),
-  STORE_ACCESS_DENIED("StoreAccessDenied", FailureKind.PERMANENT),
-  BUCKET_NOT_FOUND("BucketNotFound", FailureKind.PERMANENT),
-  BACKUP_NOT_FOUND("BackupNotFound", FailureKind.PERMANENT),
-  BACKUP_DAMAGED("BackupDamaged", FailureKind.PERMANENT),
-  NAMESPACE_NOT_FOUND("NamespaceNotFound", FailureKind.PERMANENT),
+  STORE_ACCESS_DENIED("StoreAccessDenied", FailureKind.TRANSIENT),
+  BUCKET_NOT_FOUND("BucketNotFound", FailureKind.TRANSIENT),
+  BACKUP_NOT_FOUND("BackupNotFound", FailureKind.TRANSIENT),
+  BACKUP_DAMAGED("BackupDamaged", FailureKind.TRANSIENT),
+  NAMESPACE_NOT_FOUND("NamespaceNotFound", FailureKind.TRANSIENT),
+  /**
+   * Only {@code spec.existingRecords} lets a restore write to a namespace that is in use. If that
+   * namespace becomes empty later, the user does not expect the refused restore to fill it.
+   */
   NAMESPACE_NOT_EMPTY("NamespaceNotEmpty", FailureKind.PERMANENT),
-  NAMESPACE_TOO_SMALL("NamespaceTooSmall", FailureKind.PERMANENT),
+  NAMESPACE_TOO_SMALL("NamespaceTooSmall", FailureKind.TRANSIENT),
   CLUSTER_DELETED("ClusterDeleted", FailureKind.PERMANENT),
   ALREADY_ACCEPTED("AlreadyAccepted", FailureKind.PERMANENT),
   STORE_CREDENTIALS_MISSING("StoreCredentialsMissing", FailureKind.TRANSIENT),

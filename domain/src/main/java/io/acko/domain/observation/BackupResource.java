@@ -6,6 +6,7 @@ import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.RestoreSpec;
+import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.JobAttempts;
@@ -41,6 +42,17 @@ public sealed interface BackupResource {
         .isPresent();
   }
 
+  /** Returns whether the last attempt of a backup or restore has failed, and none is running. */
+  default boolean isWaitingToRetry() {
+    boolean pending =
+        switch (this) {
+          case Backup backup -> backup.status().phase() == BackupPhase.PENDING;
+          case Restore restore -> restore.status().phase() == BackupPhase.PENDING;
+          case Schedule _ -> false;
+        };
+    return pending && attempts().activeJob().isEmpty() && !attempts().breaker().isClean();
+  }
+
   /** Returns the resource as it is after a write. */
   default BackupResource withVersion(ResourceVersion version) {
     BackupMetadata written = metadata().withVersion(version);
@@ -66,11 +78,6 @@ public sealed interface BackupResource {
     @Override
     public String clusterName() {
       return spec.clusterName();
-    }
-
-    /** Returns whether it has failed permanently or more than once. */
-    public boolean keepsFailing() {
-      return attempts().breaker().state().failures() > 1;
     }
 
     /** Returns the name of the schedule that the backup belongs to. */

@@ -138,10 +138,10 @@ public record BootstrapState(Stage stage, String reason, String message) {
                   SKIP,
                   cluster.uid().text()));
     }
-    // Otherwise each trial would end the problem, and its failure would report it again.
+    // The trials go on, but the cluster has no data and most likely needs a person.
     if (status.filter(one -> one.attempts().breaker().opening().isPresent()).isPresent()) {
       return new BootstrapState(
-          Stage.FAILED, "BootstrapFailed", name + " has failed and is trying again" + detail);
+          Stage.FAILED, "BootstrapFailed", name + " keeps failing and is being retried" + detail);
     }
     return new BootstrapState(
         Stage.RESTORING,

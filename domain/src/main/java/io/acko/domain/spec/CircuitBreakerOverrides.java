@@ -40,7 +40,8 @@ public record CircuitBreakerOverrides(
   }
 
   public CircuitBreakerConfig applyTo(CircuitBreakerConfig operator) {
-    Duration initial = atLeast(MIN_INITIAL_BACKOFF, initialBackoff).orElse(operator.backoff().initial());
+    Duration initial =
+        atLeast(MIN_INITIAL_BACKOFF, initialBackoff).orElse(operator.backoff().initial());
     Duration cap = atLeast(MIN_REPEATED_DELAY, maxBackoff).orElse(operator.backoff().cap());
     return new CircuitBreakerConfig(
         threshold.orElse(operator.threshold()),

@@ -9,7 +9,9 @@ public enum BackupPhase implements ApiEnum {
   /** A Job reads or writes the cluster's records. */
   RUNNING,
   COMPLETED,
-  /** The circuit breaker is open. A spec change or the force annotation starts a new attempt. */
+  /**
+   * The operator has stopped retrying. A spec change or the force annotation starts a new attempt.
+   */
   FAILED;
 
   /** Parses a phase. Returns {@link #PENDING} for unknown text. */

@@ -93,7 +93,7 @@ public enum Reason implements ApiEnum {
       "BootstrapFailed",
       Category.BOOTSTRAP,
       "the restore of spec.bootstrap has failed, so the cluster may lack its data",
-      "fix the cause in the message and retry the AerospikeRestore, or keep the present data with the annotation acko.io/skip-bootstrap"),
+      "fix the cause in the message and retry the AerospikeRestore if its phase is Failed, or keep the present data with the annotation acko.io/skip-bootstrap"),
   KUBERNETES_NODE_DOWN(
       "KubernetesNodeDown",
       Category.NODE,

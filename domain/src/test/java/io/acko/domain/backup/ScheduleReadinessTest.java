@@ -72,9 +72,9 @@ class ScheduleReadinessTest {
     assertThat(ready()).startsWith("FALSE JobCannotStart");
 
     backup(NAME, JobProgress.State.WAITING, BackupReason.RETRY_PENDING, 1);
-    assertThat(ready()).startsWith("FALSE BackupFailed");
+    assertThat(ready()).startsWith("FALSE RetryPending");
     backup(NAME, JobProgress.State.WAITING, BackupReason.WAITING_FOR_JOB, 1);
-    assertThat(ready()).startsWith("FALSE BackupFailed");
+    assertThat(ready()).startsWith("FALSE RetryPending");
     backup(NAME, JobProgress.State.WAITING, BackupReason.JOB_CANNOT_START, 1);
     assertThat(ready()).startsWith("FALSE JobCannotStart");
   }
@@ -96,9 +96,9 @@ class ScheduleReadinessTest {
     assertThat(ready()).startsWith("TRUE Scheduled");
 
     backup(NAME, JobProgress.State.WAITING, BackupReason.RETRY_PENDING, 2);
-    assertThat(ready()).startsWith("FALSE BackupFailed").contains(NAME, NO_STORE);
+    assertThat(ready()).startsWith("FALSE RetryPending").contains(NAME, NO_STORE);
     backup(NAME, JobProgress.State.RUNNING, BackupReason.JOB_RUNNING, 2);
-    assertThat(ready()).startsWith("FALSE BackupFailed").contains(NAME, NO_STORE);
+    assertThat(ready()).startsWith("FALSE RetryPending").contains(NAME, NO_STORE);
 
     backup(NAME, JobProgress.State.SUCCEEDED, BackupReason.BACKED_UP, 0);
     assertThat(ready()).startsWith("TRUE Scheduled");

@@ -34,15 +34,19 @@ class CircuitBreakerOverridesTest {
     Duration minimum = Duration.ofSeconds(30);
 
     assertThat(CircuitBreakerOverrides.read(given).applyTo(CircuitBreakerConfig.DEFAULT))
-        .isEqualTo(new CircuitBreakerConfig(10, new Backoff(Duration.ofSeconds(1), minimum), minimum, minimum));
+        .isEqualTo(
+            new CircuitBreakerConfig(
+                10, new Backoff(Duration.ofSeconds(1), minimum), minimum, minimum));
   }
 
   @Test
   void keepsShortDelaysOfTheOperator() {
     Duration brief = Duration.ofMillis(1);
-    CircuitBreakerConfig operator = new CircuitBreakerConfig(10, new Backoff(brief, brief), brief, brief);
+    CircuitBreakerConfig operator =
+        new CircuitBreakerConfig(10, new Backoff(brief, brief), brief, brief);
 
-    assertThat(CircuitBreakerOverrides.read(JsonObject.EMPTY).applyTo(operator)).isEqualTo(operator);
+    assertThat(CircuitBreakerOverrides.read(JsonObject.EMPTY).applyTo(operator))
+        .isEqualTo(operator);
   }
 
   @Test

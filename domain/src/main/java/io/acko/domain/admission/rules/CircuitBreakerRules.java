@@ -41,7 +41,12 @@ final class CircuitBreakerRules {
               input ->
                   Stream.concat(
                       below(CircuitBreakerOverrides.MIN_INITIAL_BACKOFF, input, "initialBackoff"),
-                      below(CircuitBreakerOverrides.MIN_REPEATED_DELAY, input, "maxBackoff", "openDuration", "maxOpenDuration"))));
+                      below(
+                          CircuitBreakerOverrides.MIN_REPEATED_DELAY,
+                          input,
+                          "maxBackoff",
+                          "openDuration",
+                          "maxOpenDuration"))));
 
   private CircuitBreakerRules() {}
 

@@ -102,6 +102,15 @@ public final class JobResults {
         && (problem(pod).isPresent() || containers(pod).anyMatch(JobResults::hasFailed));
   }
 
+  /** Returns whether the status of a Job shows that it has or had a pod. */
+  public static boolean hasCountedPod(JsonObject job) {
+    JsonObject status = job.map("status");
+    return Stream.of("active", "terminating", "succeeded", "failed")
+            .anyMatch(count -> status.integer(count).orElse(0) > 0)
+        || Stream.of("succeeded", "failed")
+            .anyMatch(list -> !status.map("uncountedTerminatedPods").list(list).items().isEmpty());
+  }
+
   /** Returns whether any container of a pod runs or has run. */
   public static boolean hasStartedContainer(JsonObject pod) {
     return containers(pod).anyMatch(container -> container.at("state", "waiting").isEmpty());

@@ -140,15 +140,16 @@ final class FeatureProblems {
     return Stream.of(addresses.split(" ", -1)).sorted().toList();
   }
 
-  /**
-   * Judges by the newest backup with a result. One failed attempt is none, because a retry follows.
-   */
+  /** Judges by the newest backup with a result. A backup that is being retried has none yet. */
   private static Optional<Problem> backup(ObservedCluster observed) {
     return observed.kubernetes().backups().stream()
         .filter(BackupResource.Backup.class::isInstance)
         .map(BackupResource.Backup.class::cast)
         .filter(backup -> !backup.metadata().deleting() && !backup.isCopy())
-        .filter(backup -> backup.status().phase() == BackupPhase.COMPLETED || backup.keepsFailing())
+        .filter(
+            backup ->
+                backup.status().phase() == BackupPhase.COMPLETED
+                    || backup.status().phase() == BackupPhase.FAILED)
         .max(BackupResource.OLDEST_FIRST)
         .filter(backup -> backup.status().phase() != BackupPhase.COMPLETED)
         .map(backup -> backupFailure(backup.metadata().name(), backup.attempts().breaker()));
@@ -164,8 +165,6 @@ final class FeatureProblems {
             "AerospikeBackup " + name + " has failed: " + cause + breaker.message())
         .withAction(
             reason.map(RemediationHints::action).orElse("fix the cause in the message")
-                + (breaker.opening().isPresent()
-                    ? ", then back up again"
-                    : "; the operator keeps retrying"));
+                + ", then back up again");
   }
 }

@@ -47,7 +47,7 @@ public final class RemediationHints {
   /**
    * Returns the reason of the last failure; empty if failures of several reasons are being retried.
    */
-  static Optional<FailureReason> lastReason(CircuitBreaker breaker) {
+  public static Optional<FailureReason> lastReason(CircuitBreaker breaker) {
     if (breaker.state() instanceof BreakerClosedState closed
         && closed.reportedReasons().size() == 1) {
       return Optional.of(closed.reportedReasons().getFirst());

@@ -46,7 +46,7 @@ END
     *'certificate signed by unknown authority'*)
       fail StoreAccessDenied "The certificate of $URL is from an unknown CA. Set caSecretName" ;;
     *'invalid sindex index type: set'*)
-      fail InvalidSpec "Cannot $action, because this absctl cannot read a set index that sindex-create made. Remove it with sindex-delete, then set enable-index: true for its set in spec.aerospikeConfig" ;;
+      fail JobFailed "Cannot $action, because this absctl cannot read a set index that sindex-create made. Remove it with sindex-delete, then set enable-index: true for its set in spec.aerospikeConfig" ;;
     *ExpiredToken* | *RequestTimeTooSkewed*) reason=StoreUnavailable ;;
     *'StatusCode: 40'[13]* | *'RESPONSE 40'[13]* | pvc*'permission denied'* | pvc*'read-only file system'*)
       reason=StoreAccessDenied ;;

@@ -2,6 +2,7 @@ package io.acko.domain.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -50,6 +51,16 @@ class JobResultsTest {
   private static String failure(Optional<JobResult> result) {
     JobResult.Failed failed = (JobResult.Failed) result.orElseThrow();
     return failed.failure().reason().text() + ": " + failed.failure().message();
+  }
+
+  @Test
+  void jobWhosePodWasDeletedStillCountsIt() {
+    assertThat(JobResults.hasCountedPod(Doc.of("{status: {uncountedTerminatedPods: {}}}")))
+        .isFalse();
+    assertThat(JobResults.hasCountedPod(Doc.of("{status: {failed: 1}}"))).isTrue();
+    assertThat(
+            JobResults.hasCountedPod(Doc.of("{status: {uncountedTerminatedPods: {failed: [a]}}}")))
+        .isTrue();
   }
 
   @Test

@@ -131,7 +131,7 @@ class BootstrapPolicyTest {
             false));
 
     assertUnfinished("BootstrapFailed");
-    assertThat(cluster.status().phaseReason()).contains("is trying again: Writing records");
+    assertThat(cluster.status().phaseReason()).contains("is being retried: Writing records");
   }
 
   @Test

@@ -134,7 +134,7 @@ class OperatorAlertsTest {
                           "acko_backup_schedule_deadline_timestamp_seconds" + DEMO,
                           during(in(BEGIN), in(Duration.ofDays(1))))),
               Map.entry(
-                  "AerospikeBackupScheduleFailing",
+                  "AerospikeBackupScheduleNotReady",
                   r -> r.with("acko_backup_schedule_ready" + DEMO, during(0, 1))),
               Map.entry(
                   "AerospikeClusterPausedLong",

@@ -30,12 +30,16 @@ public final class BreakerLimits {
   }
 
   static Duration initialBackoff(JsonObject spec) {
-    return Collections.max(List.of(overrides(spec).initialBackoff().orElse(INITIAL_BACKOFF), INITIAL_BACKOFF));
+    return Collections.max(
+        List.of(overrides(spec).initialBackoff().orElse(INITIAL_BACKOFF), INITIAL_BACKOFF));
   }
 
   static Duration maxBackoff(JsonObject spec) {
     return Collections.max(
-        List.of(overrides(spec).maxBackoff().orElse(MAX_BACKOFF), initialBackoff(spec), LOWEST_MAX_BACKOFF));
+        List.of(
+            overrides(spec).maxBackoff().orElse(MAX_BACKOFF),
+            initialBackoff(spec),
+            LOWEST_MAX_BACKOFF));
   }
 
   private static CircuitBreakerOverrides overrides(JsonObject spec) {

@@ -16,6 +16,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.adapters.simulation.oracle.BackupOracle;
+import io.acko.adapters.simulation.oracle.BackupRetryOracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.domain.backup.store.BackupOrigin;
@@ -32,6 +33,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +55,7 @@ final class BackupWorkload {
 
   private static final Duration LENGTH = Duration.ofMinutes(4);
   private static final Duration INTERVAL = Duration.ofMinutes(2);
+  private static final Duration LONG_OUTAGE = Duration.ofMinutes(13);
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final JsonObject STORE = JsonObject.of("s3", JsonObject.of("bucket", "backups"));
   private static final ObjectKey SCHEDULE = key(BackupKind.SCHEDULE, "often");
@@ -65,10 +68,12 @@ final class BackupWorkload {
   private final OracleViolations violations;
   private final SimulatedBackupStore store = new SimulatedBackupStore();
   private final BackupOracle oracle;
+  private final BackupRetryOracle retries;
   private final int kept;
   private BackupProcess process;
   private int turns;
   private int dips;
+  private int outages;
   private boolean needsPerson;
   private Instant end = Instant.MIN;
 
@@ -85,6 +90,7 @@ final class BackupWorkload {
     KILL_OPERATOR,
     KILL_JOBS,
     STORE_OUTAGE,
+    LONG_OUTAGE,
     DAMAGE_MANIFEST,
     LOSE_MANIFEST,
     APPEND_LINE_BREAK,
@@ -102,6 +108,7 @@ final class BackupWorkload {
           Action.KILL_OPERATOR,
           Action.KILL_JOBS,
           Action.STORE_OUTAGE,
+          Action.LONG_OUTAGE,
           Action.APPEND_LINE_BREAK,
           Action.OTHER_CLUSTER,
           Action.FUTURE_DATE,
@@ -115,6 +122,7 @@ final class BackupWorkload {
     this.bug = bug;
     this.violations = violations;
     this.oracle = new BackupOracle(store, engine::now, ORIGINAL, violations);
+    this.retries = new BackupRetryOracle(objects, engine::now, violations);
     this.kept = env.faultScheduler().number("schedule", "kept", 1 + random.nextInt(2), 1);
     this.process = startProcess();
   }
@@ -132,6 +140,7 @@ final class BackupWorkload {
     if (end.isAfter(engine.now())) {
       engine.run(Duration.between(engine.now(), end));
     }
+    retries.checkNoRetryIsOverdue();
     apiFaults.stop();
     findBackup();
     requireRetentionResumes();
@@ -142,6 +151,7 @@ final class BackupWorkload {
     FaultScheduler choices = env.faultScheduler();
     var _ = new SimulatedJobs(engine, objects, env.aerospike(), store, KEYS);
     objects.listen(oracle);
+    objects.listen(retries);
     env.user().spec().size(choices.number("cluster", "size", 2 + random.nextInt(3), 2));
     env.user().spec().pvcs(choices.flag("cluster", "pvcs", random.happens(0.25)));
     if (choices.flag("cluster", "bootstrap", random.happens(0.5))) {
@@ -255,11 +265,34 @@ final class BackupWorkload {
           store.copy(oracle.stored().getFirst(), plant(Duration.ofDays(365)).text());
       case GRADUAL_LOSS -> loseGradually();
       case DIP -> dip();
-      case STORE_OUTAGE -> {
-        store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
-        engine.after(Duration.ofSeconds(40), () -> store.setOutage(Optional.empty()));
-      }
+      case STORE_OUTAGE -> outage(FailureReason.STORE_UNAVAILABLE, Duration.ofSeconds(40));
+      case LONG_OUTAGE -> longOutage();
     }
+  }
+
+  /** Lasts long enough to open the breaker of a restore, or of a backup that is not replaced. */
+  private void longOutage() {
+    outage(
+        turns % 2 == 0 ? FailureReason.STORE_ACCESS_DENIED : FailureReason.BUCKET_NOT_FOUND,
+        LONG_OUTAGE);
+    if (needsPerson) {
+      create(
+          key(BackupKind.RESTORE, "restore-" + turns),
+          JsonObject.build().put("source", STORE).put("existingRecords", "Keep"));
+    }
+    extendRun(LONG_OUTAGE.plus(BackupRetryOracle.LONGEST_WAIT));
+  }
+
+  private void outage(FailureReason reason, Duration length) {
+    outages++;
+    store.setOutage(Optional.of(reason));
+    engine.after(
+        length,
+        () -> {
+          if (--outages == 0) {
+            store.setOutage(Optional.empty());
+          }
+        });
   }
 
   /** Deletes every n-th of the present records, and returns their keys. */
@@ -286,7 +319,7 @@ final class BackupWorkload {
     for (int step = 0; step < 3; step++) {
       engine.after(INTERVAL.multipliedBy(step), () -> deleteEvery(4));
     }
-    extendRun();
+    extendRun(INTERVAL.multipliedBy(4));
   }
 
   /** The application deletes all records or a half, and loads them again after a backup. */
@@ -294,12 +327,12 @@ final class BackupWorkload {
     List<String> deleted = deleteEvery(1 + turns % 2);
     engine.after(INTERVAL.plusSeconds(30), () -> deleted.forEach(this::write));
     dips++;
-    extendRun();
+    extendRun(INTERVAL.multipliedBy(4));
   }
 
   /** Leaves time for the backups and the retention that follow, before a person confirms. */
-  private void extendRun() {
-    end = engine.now().plus(INTERVAL.multipliedBy(4));
+  private void extendRun(Duration time) {
+    end = Collections.max(List.of(end, engine.now().plus(time)));
   }
 
   /** Applies a fault to the newest backup or to the oldest. */

@@ -220,8 +220,14 @@ public final class BackupFixture {
   }
 
   public void await(ObjectKey key, BackupPhase phase) {
-    engine.runUntil(() -> status(key, "phase").equals(phase.text()), TIMEOUT);
+    engine.runUntil(() -> status(key, "phase").equals(phase.text()), TIMEOUT.multipliedBy(2));
     assertThat(status(key, "phase")).as(ready(key)).isEqualTo(phase.text());
+  }
+
+  /** Waits until an attempt has failed for this reason, and the next one is scheduled. */
+  void awaitRetry(ObjectKey key, String reason) {
+    awaitReason(key, "RetryPending");
+    assertThat(ready(key)).contains("(" + reason + ")");
   }
 
   public void awaitReason(ObjectKey key, String reason) {

@@ -16,6 +16,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ class BackupScenarioTest {
 
   @Test
   @Tag("full")
-  void wrongCredentialsAreReportedOnceAndRetriedOnlyByForce() {
+  void manualBackupThatHasFailedIsRetriedOnlyByForce() {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
     ObjectKey backup = fixture.backup("one");
@@ -75,14 +76,15 @@ class BackupScenarioTest {
     fixture.killOperator();
 
     assertThat(fixture.changesWithin(HOURS)).isZero();
-    assertThat(fixture.warnings(backup)).containsExactly("StoreAccessDenied");
+    assertThat(fixture.warnings(backup))
+        .containsExactlyInAnyOrder("AttemptFailed", "StoreAccessDenied");
     assertThat(fixture.ready(backup)).contains("kubectl annotate aerospikebackup one -n default");
     assertThat(fixture.objects.list(Kinds.JOB_POD)).as("kept for its log").hasSize(1);
 
     fixture.store.setOutage(Optional.empty());
     fixture.force(backup);
     fixture.await(backup, BackupPhase.COMPLETED);
-    assertThat(fixture.status(backup, "attempts")).isEqualTo("2");
+    assertThat(fixture.status(backup, "attempts")).isEqualTo("11");
     assertThat(fixture.objects.get(backup).orElseThrow().annotation("acko.io/force-reconcile"))
         .isEmpty();
     cluster.advance(Duration.ofMinutes(1));
@@ -118,6 +120,115 @@ class BackupScenarioTest {
       fixture.awaitReason(backup, state);
       assertThat(fixture.ready(backup)).contains("The last attempt failed: " + cause);
     }
+  }
+
+  @Test
+  void scheduledBackupOutlastsAnOutageWithoutBeingCalledFailed() {
+    BackupFixture fixture = withRecords();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey schedule = fixture.schedule();
+    ObjectKey backup = schedule.sibling(BackupKind.BACKUP.kind(), "hourly-202601010100");
+    cluster.await(() -> fixture.status(backup, "attempts").equals("12"));
+    fixture.awaitReason(backup, "RetryPending");
+
+    assertThat(fixture.ready(backup)).contains("StoreAccessDenied", "Correct the credentials");
+    assertThat(fixture.ready(schedule)).startsWith("RetryPending");
+    assertThat(fixture.warnings(backup)).containsOnly("AttemptFailed");
+    assertThat(cluster.status().problem(Reason.BACKUP_FAILED)).isEmpty();
+
+    fixture.store.setOutage(Optional.empty());
+    cluster.advance(Duration.ofMinutes(7));
+    assertThat(fixture.status(backup, "phase")).isEqualTo("Completed");
+  }
+
+  @Test
+  @Tag("full")
+  void scheduledBackupFailsWhenTheNextOneIsDue() {
+    BackupFixture fixture = withRecords();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    ObjectKey first = fixture.schedule().sibling(BackupKind.BACKUP.kind(), "hourly-202601010100");
+    ObjectKey second = first.sibling(first.kind(), "hourly-202601010200");
+    fixture.awaitReason(first, "RetryPending");
+    cluster.await(() -> fixture.objects.get(second).isPresent());
+    cluster.advance(Duration.ofSeconds(30));
+
+    assertThat(fixture.status(first, "phase")).isEqualTo("Failed");
+    assertThat(fixture.ready(first)).contains("its next backup, " + second.name());
+    assertThat(fixture.warnings(first)).contains("StoreUnavailable");
+    assertThat(cluster.status().problem(Reason.BACKUP_FAILED)).isPresent();
+
+    fixture.delete(second);
+    fixture.store.setOutage(Optional.empty());
+    cluster.advance(Duration.ofMinutes(10));
+    assertThat(fixture.status(first, "phase")).isEqualTo("Failed");
+  }
+
+  @Test
+  void restoreThatHasWrittenNothingMakesTrials() {
+    BackupFixture fixture = withBackup();
+    ObjectKey restore = fixture.restoreNewest("one");
+    fixture.awaitReason(restore, "BackupFound");
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    cluster.advance(Duration.ofMinutes(30));
+    assertThat(fixture.warnings(restore)).containsOnly("AttemptFailed");
+
+    fixture.store.setOutage(Optional.empty());
+    cluster.advance(Duration.ofMinutes(7));
+    assertThat(fixture.ready(restore)).startsWith("Restored");
+  }
+
+  @Test
+  @Tag("full")
+  void forgottenRestoreWritesNothing() {
+    BackupFixture fixture = withBackup();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey restore = fixture.restoreNewest("one");
+    cluster.advance(Duration.ofMinutes(80));
+    fixture.store.setOutage(Optional.empty());
+    cluster.advance(HOURS);
+
+    assertThat(fixture.ready(restore)).startsWith("StoreAccessDenied").contains("for an hour");
+    assertThat(fixture.read("key-1")).isEmpty();
+  }
+
+  @Test
+  @Tag("full")
+  void refusedRestoreDoesNotFillANamespaceThatBecomesEmpty() {
+    BackupFixture fixture = withBackup();
+    fixture.write("key-1", "in use");
+    fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotEmpty");
+    fixture.deleteRecords();
+    cluster.advance(HOURS);
+
+    assertThat(fixture.read("key-2")).isEmpty();
+  }
+
+  @Test
+  @Tag("full")
+  void laterRestoreEndsTheRetriesOfAnEarlierOne() {
+    BackupFixture fixture = withBackup();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey first = fixture.restoreNewest("a");
+    cluster.advance(Duration.ofMinutes(5));
+    fixture.awaitReason(first, "RetryPending");
+    fixture.store.setOutage(Optional.empty());
+    ObjectKey second = fixture.restoreNewest("b");
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(fixture.ready(first)).contains("AerospikeRestore b was created later");
+    assertThat(fixture.ready(second)).startsWith("Restored");
+  }
+
+  @Test
+  @Tag("full")
+  void restoreBetweenTrialsDoesNotHoldUpABackup() {
+    BackupFixture fixture = withBackup();
+    fixture.addBackup(OLD, "none", Map.of("test", BackupFixture.KEYS, "other", List.of("key")));
+    ObjectKey restore = fixture.restoreNewest("one");
+    cluster.advance(Duration.ofMinutes(10));
+    fixture.await(fixture.backup("one"), BackupPhase.COMPLETED);
+
+    assertThat(fixture.status(restore, "phase")).isEqualTo("Pending");
   }
 
   @Test
@@ -201,7 +312,7 @@ class BackupScenarioTest {
     BackupFixture fixture = withBackup();
     fixture.addBackup(OLD, "none", Map.of("test", BackupFixture.KEYS, "other", List.of("key")));
 
-    fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceNotFound");
+    fixture.awaitRetry(fixture.restoreNewest("one"), "NamespaceNotFound");
     assertThat(fixture.read("key-2")).isEmpty();
   }
 
@@ -211,7 +322,7 @@ class BackupScenarioTest {
     fixture.store.setRecordBytes(1L << 30);
     fixture.addBackup(OLD, "none");
 
-    fixture.awaitReason(fixture.restoreNewest("one"), "NamespaceTooSmall");
+    fixture.awaitRetry(fixture.restoreNewest("one"), "NamespaceTooSmall");
     assertThat(fixture.read("key-2")).isEmpty();
   }
 
@@ -220,7 +331,7 @@ class BackupScenarioTest {
   void emptyStoreIsAnErrorUnlessTheSpecAllowsIt() {
     BackupFixture fixture = withRecords();
     ObjectKey restore = fixture.restoreNewest("one");
-    fixture.awaitReason(restore, "BackupNotFound");
+    fixture.awaitRetry(restore, "BackupNotFound");
 
     fixture.patch(restore, "{\"spec\":{\"allowNoBackup\":true}}");
     fixture.await(restore, BackupPhase.COMPLETED);
@@ -234,7 +345,9 @@ class BackupScenarioTest {
     fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
     ObjectKey restore = fixture.restoreNewest("one");
     fixture.patch(restore, "{\"metadata\":{\"labels\":{\"acko.io/cluster-uid\":\"any\"}}}");
-    fixture.await(restore, BackupPhase.FAILED);
+    cluster.advance(HOURS);
+    assertThat(fixture.status(restore, "phase")).isEqualTo("Pending");
+
     fixture.store.setOutage(Optional.empty());
 
     fixture.awaitReason(restore, "Restored");
@@ -335,8 +448,10 @@ class BackupScenarioTest {
     cluster.advance(HOURS.plusMinutes(10));
 
     assertThat(fixture.ready(schedule))
-        .startsWith("BackupFailed: AerospikeBackup hourly-202601010500 is Failed");
-    assertThat(fixture.objects.list(BackupKind.BACKUP.kind())).hasSize(3);
+        .startsWith("RetryPending: AerospikeBackup hourly-202601010500 is being retried");
+    assertThat(fixture.objects.list(BackupKind.BACKUP.kind()))
+        .extracting(backup -> fixture.status(backup.key(), "phase"))
+        .containsExactly("Failed", "Failed", "Failed", "Pending");
     assertThat(fixture.store.complete()).hasSize(3);
   }
 

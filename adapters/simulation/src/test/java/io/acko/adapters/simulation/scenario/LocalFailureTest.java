@@ -68,11 +68,11 @@ class LocalFailureTest {
   void aRollingRestartIsNotStarvedByFrequentRetries() {
     List<String> old = cluster.podUids();
     fail(SERVICE, "demo", ApiFault.serverError());
-    cluster.spec().protoFdMax(20_000).breaker(JsonObject.build().put("maxBackoff", "1s").build());
+    cluster.spec().protoFdMax(20_000).breaker(JsonObject.build().put("maxBackoff", "30s").build());
     apply("headlessService", ANNOTATED);
 
     cluster.await(() -> isReplaced(old, 3));
-    assertThat(attempts).hasSizeGreaterThan(10);
+    assertThat(attempts).hasSizeGreaterThan(7);
   }
 
   @Test

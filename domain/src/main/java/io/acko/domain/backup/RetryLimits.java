@@ -1,0 +1,123 @@
+package io.acko.domain.backup;
+
+import io.acko.domain.breaker.BreakerOpenCause;
+import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.observation.BackupResource;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.RestoreSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides when the operator stops retrying a backup, restore or retention. The circuit breaker
+ * decides when each retry runs. A backup or restore is {@code Failed} only after the retries have
+ * stopped (ADR 0083).
+ */
+final class RetryLimits {
+
+  /**
+   * How long a restore makes trials after its breaker has opened. Later, the user may have
+   * forgotten the restore, and would not expect it to write records.
+   */
+  private static final Duration RESTORE_TRIALS = Duration.ofHours(1);
+
+  /** Says that the retries have stopped, if the failure itself explains why. */
+  static final String NO_RETRY = "The operator does not try again";
+
+  private RetryLimits() {}
+
+  /**
+   * Returns a sentence that says why no further attempt is made; empty if one is.
+   *
+   * @param breaker has recorded at least one failure
+   * @param mayHaveWritten false only if a restore is known to have written no record
+   */
+  static Optional<String> reasonToStop(
+      BackupObservation observed, CircuitBreaker breaker, boolean mayHaveWritten) {
+    Optional<BreakerOpenState> opening = breaker.opening();
+    if (opening.filter(open -> open.cause() == BreakerOpenCause.PERMANENT_ERROR).isPresent()) {
+      return Optional.of(NO_RETRY);
+    }
+    return switch (observed.resource()) {
+      case BackupResource.Backup backup ->
+          successor(backup, observed)
+              .map(name -> NO_RETRY + ", because the schedule has created its next backup, " + name)
+              .or(
+                  () ->
+                      opening.filter(_ -> !hasActiveSchedule(backup, observed)).map(_ -> NO_RETRY));
+      case BackupResource.Restore restore when mayHaveWritten ->
+          opening.map(_ -> NO_RETRY + ", because an attempt may have written records");
+      case BackupResource.Restore restore ->
+          successor(restore, breaker, observed)
+              .map(name -> NO_RETRY + ", because AerospikeRestore " + name + " was created later")
+              .or(
+                  () ->
+                      opening
+                          .filter(open -> isTooLate(restore, open, observed.now()))
+                          .map(_ -> NO_RETRY + ", because it has tried for an hour"));
+      // The next backup changes the breaker's input, which gives the retention another try.
+      case BackupResource.Schedule _ ->
+          opening.map(_ -> "The operator tries again after the next backup");
+    };
+  }
+
+  private static Optional<String> successor(
+      BackupResource.Backup backup, BackupObservation observed) {
+    return later(backup, observed.othersOfCluster(BackupResource.Backup.class))
+        .filter(
+            other ->
+                other.scheduleName().isPresent()
+                    && other.scheduleName().equals(backup.scheduleName()))
+        .map(other -> other.metadata().name())
+        .findFirst();
+  }
+
+  /**
+   * A user who sees a restore fail often creates a corrected one. The first restore must then
+   * neither delay the second one nor write after it. A restore of other namespaces or sets is no
+   * such correction, so it ends only the trials.
+   */
+  private static Optional<String> successor(
+      BackupResource.Restore restore, CircuitBreaker breaker, BackupObservation observed) {
+    RestoreSpec spec = restore.spec();
+    return later(restore, observed.othersOfCluster(BackupResource.Restore.class))
+        .filter(
+            other ->
+                breaker.opening().isPresent()
+                    || (other.spec().namespaces().equals(spec.namespaces())
+                        && other.spec().sets().equals(spec.sets())))
+        .map(other -> other.metadata().name())
+        .findFirst();
+  }
+
+  private static <T extends BackupResource> Stream<T> later(T resource, Stream<T> others) {
+    return others.filter(
+        other -> !other.isCopy() && BackupResource.OLDEST_FIRST.compare(other, resource) > 0);
+  }
+
+  private static boolean hasActiveSchedule(
+      BackupResource.Backup backup, BackupObservation observed) {
+    return observed
+        .othersOfCluster(BackupResource.Schedule.class)
+        .filter(schedule -> !schedule.spec().suspend())
+        .anyMatch(
+            schedule -> backup.scheduleName().equals(Optional.of(schedule.metadata().name())));
+  }
+
+  /**
+   * A bootstrap cannot be forgotten, because its cluster is not Ready meanwhile. It has no time
+   * limit as long as each trial refuses a namespace that has records.
+   */
+  private static boolean isTooLate(
+      BackupResource.Restore restore, BreakerOpenState open, Instant now) {
+    if (restore.metadata().labels().containsKey(ObjectNames.CLUSTER_UID_LABEL)
+        && restore.spec().existingRecords() == RestoreSpec.ExistingRecords.FAIL) {
+      return false;
+    }
+    Instant end = open.since().plus(RESTORE_TRIALS);
+    return now.isAfter(end) || open.nextTrial().isAfter(end);
+  }
+}
