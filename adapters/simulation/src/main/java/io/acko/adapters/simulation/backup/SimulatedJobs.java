@@ -10,6 +10,7 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
@@ -25,6 +26,9 @@ public final class SimulatedJobs {
 
   /** A deleted pod keeps running this long, as it does while its kubelet is slow. */
   private static final Duration TERMINATION_TIME = Duration.ofSeconds(10);
+
+  /** How long the Job controller waits after the API server has refused a pod. */
+  private static final Duration CREATE_BACKOFF = Duration.ofSeconds(10);
 
   private final SimulationEngine engine;
   private final ObjectStore objects;
@@ -74,12 +78,29 @@ public final class SimulatedJobs {
             .map("metadata")
             .with("ownerReferences", JsonArray.of(owner))
             .with("finalizers", JsonArray.ofTexts(List.of("kubelet")));
-    objects.create(
-        StoreWriter.KUBELET,
-        key,
-        key.with(template.map("spec")).overlaidBy(JsonObject.of("metadata", metadata)));
-    StoredObject pod = objects.get(key).orElseThrow();
-    new PodRun(pod).start(0);
+    WriteResponse response =
+        objects.create(
+            StoreWriter.KUBELET,
+            key,
+            key.with(template.map("spec")).overlaidBy(JsonObject.of("metadata", metadata)));
+    if (response instanceof WriteResponse.Rejected rejected) {
+      recordFailedCreate(job, rejected);
+      engine.after(CREATE_BACKOFF, () -> live(job).ifPresent(this::createPod));
+      return;
+    }
+    new PodRun(objects.get(key).orElseThrow()).start(0);
+  }
+
+  /** Keeps one Event per Job, which quotes the first refusal. */
+  private void recordFailedCreate(StoredObject job, WriteResponse.Rejected rejected) {
+    JsonObject event =
+        JsonObject.build()
+            .put("type", "Warning")
+            .put("reason", "FailedCreate")
+            .put("message", "Error creating: " + rejected.message())
+            .put("involvedObject", JsonObject.of("uid", job.uid().text()))
+            .build();
+    objects.create(StoreWriter.KUBELET, job.key().sibling(Kinds.EVENT, job.uid().text()), event);
   }
 
   private void remove(StoredObject pod) {

@@ -84,6 +84,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + "slow migrations), spec-fuzz (valid and invalid spec changes), "
               + "reverts (edits that cannot complete), "
               + "mistakes (a wrong value in any field, then its correction), "
+              + "policies (a quota or an admission policy obstructs a change), "
               + "deletes (refill restarts under faults), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();

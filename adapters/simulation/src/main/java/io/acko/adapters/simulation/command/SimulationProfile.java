@@ -22,6 +22,9 @@ public enum SimulationProfile {
   REVERTS,
   /** A mistake in any field, which is reverted or corrected. */
   MISTAKES,
+  /** A valid change meets a policy, quota or webhook, which is later lifted. */
+  POLICIES,
+
   /** Scheduled backups and restores through disasters. */
   BACKUPS,
   /** A fixed sequence of changes without faults. */
@@ -41,6 +44,7 @@ public enum SimulationProfile {
       case SPEC_FUZZ -> Scenario.specFuzz(seed);
       case REVERTS -> Scenario.of(Scenario.Profile.REVERTS, seed);
       case MISTAKES -> Scenario.of(Scenario.Profile.MISTAKES, seed);
+      case POLICIES -> Scenario.of(Scenario.Profile.POLICIES, seed);
       case BACKUPS -> Scenario.of(Scenario.Profile.BACKUPS, seed);
       case ROUTINE -> Scenario.of(Scenario.Profile.ROUTINE, seed);
       case BASIC -> Scenario.basic(seed);

@@ -40,8 +40,7 @@ final class ImmutableFields {
         kind.equals(Kinds.PVC)
             && differs(live, next, PvcController.isBound(live) ? OF_BOUND_CLAIMS : Set.of());
     if (set || pod || claim) {
-      return Optional.of(
-          Rejected.invalid("spec", "Forbidden: updates to fields that cannot change"));
+      return Optional.of(Rejected.invalid("spec", "Forbidden: " + refusal(kind)));
     }
     Set<String> added = new TreeSet<>(next.map("metadata").list("finalizers").texts());
     added.removeAll(live.finalizers());
@@ -49,6 +48,16 @@ final class ImmutableFields {
         ? Optional.of(
             Rejected.invalid("metadata.finalizers", "Forbidden: no new finalizers can be added"))
         : Optional.empty();
+  }
+
+  /** Returns the beginning of the API server's message. */
+  private static String refusal(String kind) {
+    if (kind.equals(Kinds.POD)) {
+      return "pod updates may not change fields other than `spec.containers[*].image`";
+    }
+    return kind.equals(Kinds.PVC)
+        ? "spec is immutable after creation except resources.requests"
+        : "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template'";
   }
 
   private static boolean differs(StoredObject live, JsonObject next, Set<String> free) {

@@ -11,6 +11,7 @@ public final class Kinds {
   public static final String TEMPLATE = "AerospikeClusterTemplate";
   public static final String STATEFUL_SET = ObjectKind.STATEFUL_SET.kind();
   public static final String POD = ObjectKind.POD.kind();
+  public static final String CONFIG_MAP = ObjectKind.CONFIG_MAP.kind();
   public static final String SERVICE = ObjectKind.SERVICE.kind();
   public static final String PVC = ObjectKind.PERSISTENT_VOLUME_CLAIM.kind();
   public static final String EVENT = "Event";

@@ -60,7 +60,7 @@ public enum MutatingAdmission {
         });
   }
 
-  private static JsonObject eachContainer(JsonObject spec, UnaryOperator<JsonObject> change) {
+  static JsonObject eachContainer(JsonObject spec, UnaryOperator<JsonObject> change) {
     JsonObject changed = spec;
     for (String list : List.of("initContainers", "containers")) {
       changed =

@@ -6,7 +6,6 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse.Accepted;
 import io.acko.adapters.simulation.kubernetes.WriteResponse.Rejected;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.Uid;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +21,7 @@ public final class ObjectStore {
   private final SimulationEngine engine;
   private final RandomStream uids;
   private final Map<String, TreeMap<ObjectKey, StoredObject>> kinds = new TreeMap<>();
-  private final List<AdmissionHook> admissions = new ArrayList<>();
-  private final List<BiFunction<ObjectKey, JsonObject, JsonObject>> mutations = new ArrayList<>();
+  private final AdmissionChain admission = new AdmissionChain();
   private final ChangeNotifier notifier = new ChangeNotifier();
   private long version = 1000;
   private boolean inDryRun;
@@ -33,13 +31,22 @@ public final class ObjectStore {
     this.uids = engine.seed().stream("uids");
   }
 
-  public void admit(AdmissionHook admission) {
-    admissions.add(admission);
+  public void admit(AdmissionHook hook) {
+    admission.addHook(hook);
+  }
+
+  /** Applies a restriction to every write until it is lifted. */
+  public void impose(Restriction restriction) {
+    admission.impose(restriction);
+  }
+
+  public void lift(Restriction restriction) {
+    admission.lift(restriction);
   }
 
   /** Adds a mutating webhook. It runs after fields are assigned to managers, before validation. */
   public void mutate(BiFunction<ObjectKey, JsonObject, JsonObject> mutation) {
-    mutations.add(mutation);
+    admission.addMutation(mutation);
   }
 
   /** Adds a listener. Listeners are called in registration order. */
@@ -71,13 +78,8 @@ public final class ObjectStore {
 
   /** Creates an object whose fields all belong to the given field manager. */
   public WriteResponse create(StoreWriter by, String manager, ObjectKey key, JsonObject body) {
-    if (get(key).isPresent()) {
-      return Rejected.because(409, "AlreadyExists", key + " already exists");
-    }
     return validated(
-        by,
-        key,
-        ApiDefaults.withDefaults(key.kind(), body),
+        creation(by, key, body),
         next ->
             add(
                 by,
@@ -96,7 +98,7 @@ public final class ObjectStore {
   public WriteResponse apply(
       StoreWriter by, ObjectKey key, JsonObject body, WriteCondition expected) {
     if (expected.uid().isEmpty() && get(key).isPresent()) {
-      return Rejected.because(409, "AlreadyExists", key + " already exists");
+      return create(by, key, body);
     }
     return apply(by, new ApplyRequest(by.toString(), true, body), key, expected);
   }
@@ -110,11 +112,7 @@ public final class ObjectStore {
           FieldOwners.NONE.applied(kind, what.manager(), JsonObject.EMPTY, what.body());
       return expected.uid().isPresent()
           ? Rejected.because(409, "Conflict", key + " with that uid does not exist")
-          : validated(
-              by,
-              key,
-              ApiDefaults.withDefaults(kind, what.body()),
-              next -> add(by, key, next, fresh.after()));
+          : validated(creation(by, key, what.body()), next -> add(by, key, next, fresh.after()));
     }
     StoredObject live = found.get();
     FieldOwners.ApplyResult applied =
@@ -131,9 +129,7 @@ public final class ObjectStore {
     }
     JsonObject merged = FieldMerge.apply(kind, live.written(), what.body(), applied.dropped());
     return validated(
-        by,
-        key,
-        ApiDefaults.withDefaults(kind, merged),
+        new WriteRequest(by, key, found, ApiDefaults.withDefaults(kind, merged)),
         next -> replace(by, live, live.ownedBy(applied.after()), next));
   }
 
@@ -143,7 +139,25 @@ public final class ObjectStore {
         get(key)
             .map(live -> FieldMerge.apply(key.kind(), live.written(), body, new TreeSet<>()))
             .orElse(body);
-    return rejection(by, key, mutated(key, ApiDefaults.withDefaults(key.kind(), merged)));
+    WriteRequest request =
+        new WriteRequest(by, key, get(key), ApiDefaults.withDefaults(key.kind(), merged));
+    return admission.rejection(admission.mutated(request), used(request));
+  }
+
+  /** Returns why admission or validation would refuse a create, even if the name is taken. */
+  public Optional<Rejected> reviewCreate(StoreWriter by, ObjectKey key, JsonObject body) {
+    WriteRequest request = creation(by, key, body);
+    return admission.rejection(admission.mutated(request), used(request));
+  }
+
+  /**
+   * Returns why the API server would refuse to create an object now, if the present object of that
+   * name were gone. An oracle can thus ask whether a pod's successor would be admitted.
+   */
+  public Optional<Rejected> reviewSuccessor(StoreWriter by, ObjectKey key, JsonObject body) {
+    WriteRequest request = creation(by, key, body);
+    int others = used(request) - (get(key).isPresent() ? 1 : 0);
+    return admission.rejection(admission.mutated(request), others);
   }
 
   /** Runs a write as a dry run. */
@@ -179,9 +193,7 @@ public final class ObjectStore {
     JsonObject filled = ApiDefaults.withDefaults(key.kind(), change.apply(live.written()));
     FieldOwners owners = live.owners().edited(key.kind(), manager, live.written(), filled);
     return validated(
-        by,
-        key,
-        filled,
+        new WriteRequest(by, key, Optional.of(live), filled),
         next -> replace(by, live, next.equals(live.written()) ? live : live.ownedBy(owners), next));
   }
 
@@ -245,32 +257,27 @@ public final class ObjectStore {
         : Optional.of(Rejected.because(409, "Conflict", key + " has changed"));
   }
 
-  private WriteResponse validated(StoreWriter by, ObjectKey key, JsonObject sent, Storing storing) {
-    JsonObject next = mutated(key, sent);
-    Optional<Rejected> rejection = rejection(by, key, next);
-    return rejection.isPresent() ? rejection.get() : storing.store(next);
+  private static WriteRequest creation(StoreWriter by, ObjectKey key, JsonObject body) {
+    return new WriteRequest(by, key, Optional.empty(), ApiDefaults.withDefaults(key.kind(), body));
   }
 
-  private Optional<Rejected> rejection(StoreWriter by, ObjectKey key, JsonObject next) {
-    Optional<Rejected> fixed = get(key).flatMap(live -> ImmutableFields.rejection(live, next));
-    return fixed.isPresent() ? fixed : admitted(by, key, next);
+  private WriteResponse validated(WriteRequest sent, Storing storing) {
+    WriteRequest request = admission.mutated(sent);
+    Optional<Rejected> rejection = admission.rejection(request, used(request));
+    return rejection.isPresent() ? rejection.get() : storing.store(request.object());
   }
 
-  private JsonObject mutated(ObjectKey key, JsonObject sent) {
-    JsonObject next = sent;
-    for (var mutation : mutations) {
-      next = mutation.apply(key, next);
-    }
-    return next.equals(sent) ? sent : ApiDefaults.withDefaults(key.kind(), next);
+  /** Returns how many objects a quota on the request's kind counts. */
+  private int used(WriteRequest request) {
+    int ofJobs = request.kind().equals(Kinds.POD) ? list(Kinds.JOB_POD).size() : 0;
+    return list(request.kind()).size() + ofJobs;
   }
 
-  private Optional<Rejected> admitted(StoreWriter by, ObjectKey key, JsonObject next) {
-    return admissions.stream()
-        .flatMap(admission -> admission.review(by, key, next).stream())
-        .findFirst();
-  }
-
+  /** Only the storage notices that a name is taken, so every objection of admission comes first. */
   private WriteResponse add(StoreWriter by, ObjectKey key, JsonObject next, FieldOwners owners) {
+    if (get(key).isPresent()) {
+      return Rejected.because(409, "AlreadyExists", key + " already exists");
+    }
     Uid uid = new Uid(Long.toHexString(uids.next()));
     StoredObject fresh =
         StoredObject.created(

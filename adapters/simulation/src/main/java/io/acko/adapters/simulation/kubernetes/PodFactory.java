@@ -12,16 +12,16 @@ import java.util.function.Consumer;
 /** Creates the PVCs and the pod for one ordinal of a StatefulSet. */
 final class PodFactory {
   private final ObjectStore store;
-  private final Consumer<ObjectKey> forbidden;
+  private final Consumer<ObjectKey> refused;
 
   /**
    * Creates a factory.
    *
-   * @param forbidden called with the StatefulSet when a create is forbidden, as by a quota
+   * @param refused called with the StatefulSet when a create is refused, as by a quota
    */
-  PodFactory(ObjectStore store, Consumer<ObjectKey> forbidden) {
+  PodFactory(ObjectStore store, Consumer<ObjectKey> refused) {
     this.store = store;
-    this.forbidden = forbidden;
+    this.refused = refused;
   }
 
   /** Creates the pod and its missing PVCs, unless an old PVC is still terminating. */
@@ -66,8 +66,8 @@ final class PodFactory {
 
   private boolean create(StoredObject set, ObjectKey pod, ObjectKey key, JsonObject object) {
     WriteResponse response = store.create(StoreWriter.STATEFUL_SET_CONTROLLER, key, object);
-    if (response instanceof WriteResponse.Rejected rejected && rejected.code() == 403) {
-      forbidden.accept(set.key());
+    if (response instanceof WriteResponse.Rejected rejected && rejected.code() != 409) {
+      refused.accept(set.key());
       record(set, pod, "Warning", "FailedCreate", "failed error: " + rejected.message());
     } else if (response instanceof WriteResponse.Accepted && store.get(eventKey(pod)).isPresent()) {
       record(set, pod, "Normal", "SuccessfulCreate", "successful");

@@ -12,7 +12,6 @@ import java.util.SortedSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
@@ -68,51 +67,6 @@ public final class SimulatedKubernetes {
     store.listen(claims);
     store.listen(scheduler);
     store.listen(kubelet);
-    store.admit((_, key, object) -> absentReference(key, object));
-    store.admit((_, _, object) -> malformedPodSpec(object));
-  }
-
-  /** Stands for all validation of pods and pod templates that the operator does not repeat. */
-  private static Optional<WriteResponse.Rejected> malformedPodSpec(JsonObject object) {
-    boolean isPod = !object.map("spec").has("template");
-    JsonObject spec = (isPod ? object : object.map("spec").map("template")).map("spec");
-    List<String> keys = spec.objects("tolerations").map(one -> one.text("key").orElse("")).toList();
-    return keys.stream()
-        .filter(key -> key.contains(" ") && !object.has("kind", Kinds.CLUSTER))
-        .findFirst()
-        .map(
-            key ->
-                WriteResponse.Rejected.invalid(
-                    (isPod ? "" : "spec.template.")
-                        + "spec.tolerations["
-                        + keys.indexOf(key)
-                        + "].key",
-                    "Invalid value: \""
-                        + key
-                        + "\": name part must consist of alphanumeric characters"));
-  }
-
-  /** The admission plugins ServiceAccount and Priority forbid a pod that names a missing one. */
-  private static Optional<WriteResponse.Rejected> absentReference(
-      ObjectKey key, JsonObject object) {
-    return Stream.of("serviceAccountName", "priorityClassName")
-        .filter(
-            field ->
-                key.kind().equals(Kinds.POD) && object.map("spec").has(field, StoredObject.ABSENT))
-        .map(
-            field ->
-                WriteResponse.Rejected.because(
-                    403,
-                    "Forbidden",
-                    "pods \""
-                        + key.name()
-                        + "\" is forbidden: "
-                        + (field.equals("serviceAccountName")
-                            ? "error looking up service account "
-                                + StoredObject.ABSENT
-                                + ": not found"
-                            : "no PriorityClass with name " + StoredObject.ABSENT + " was found")))
-        .findFirst();
   }
 
   public ObjectStore store() {

@@ -11,9 +11,11 @@ import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.Uid;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads and writes Jobs in the store. */
@@ -30,15 +32,25 @@ public final class StoreJobRepository implements JobRepository {
     if (api.failedRead().isPresent()) {
       return new Reading.Unknown<>("the API server did not answer");
     }
+    Optional<StoredObject> job = api.store().get(new ObjectKey(Kinds.JOB, namespace, name));
+    List<JsonObject> pods =
+        api.store().list(Kinds.JOB_POD).stream()
+            .filter(pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(Optional.of(owner.text())))
+            .map(StoredObject::body)
+            .toList();
     return new Reading.Known<>(
         new ObservedJob(
-            api.store().get(new ObjectKey(Kinds.JOB, namespace, name)).map(StoredObject::body),
-            api.store().list(Kinds.JOB_POD).stream()
-                .filter(
-                    pod -> pod.label(BackupJob.OWNER_UID_LABEL).equals(Optional.of(owner.text())))
-                .map(StoredObject::body)
-                .toList(),
-            Optional.empty()));
+            job.map(StoredObject::body),
+            pods,
+            job.filter(_ -> pods.isEmpty()).flatMap(this::warning)));
+  }
+
+  private Optional<ObservedEvent> warning(StoredObject job) {
+    return ObservedEvent.latest(
+        api.store().list(Kinds.EVENT).stream()
+            .filter(event -> event.written().map("involvedObject").has("uid", job.uid().text()))
+            .map(event -> ObservedEvent.of(event.body()))
+            .filter(ObservedEvent::warning));
   }
 
   @Override

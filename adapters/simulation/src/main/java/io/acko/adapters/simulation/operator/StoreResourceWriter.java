@@ -95,11 +95,15 @@ final class StoreResourceWriter implements ResourceWriter {
   @Override
   public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
     ObjectKey key = ObjectKey.of(owner.key().namespace(), step.target());
-    if (!api.store().get(key).map(StoredObject::uid).equals(step.expected())) {
-      return Optional.empty(); // The API server reports a conflict before it validates.
+    boolean isCreate = step.expected().isEmpty();
+    if (!isCreate && !api.store().get(key).map(StoredObject::uid).equals(step.expected())) {
+      return Optional.empty(); // The API server reports a conflict before it validates an update.
     }
-    return api.store()
-        .review(StoreWriter.OPERATOR, key, step.manifest().body())
+    Optional<WriteResponse.Rejected> rejection =
+        isCreate
+            ? api.store().reviewCreate(StoreWriter.OPERATOR, key, step.manifest().body())
+            : api.store().review(StoreWriter.OPERATOR, key, step.manifest().body());
+    return rejection
         .map(rejected -> WriteResponseMapper.of(key, step.manifest().body(), rejected))
         .filter(StepOutcome.Failed.class::isInstance)
         .map(failed -> ((StepOutcome.Failed) failed).failure());

@@ -3,9 +3,10 @@ package io.acko.adapters.simulation.scenario;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.Restriction;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
@@ -13,9 +14,6 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /** Faults of Kubernetes nodes, volumes, quotas and the Aerospike network. */
 final class NodeFaults {
@@ -26,13 +24,12 @@ final class NodeFaults {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
-  private final Map<String, Instant> quotas = new TreeMap<>();
+
   private Instant effectiveAt = Instant.MIN;
 
   NodeFaults(SimulationEnvironment env) {
     this.env = env;
     this.engine = env.engine();
-    env.kubernetes().store().admit((by, key, _) -> overQuota(by, key));
   }
 
   /** Whether all injected faults have taken full effect. */
@@ -95,20 +92,15 @@ final class NodeFaults {
     engine.after(span, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
   }
 
-  /** Rejects the creation of objects of a kind, except by the user. */
+  /** Rejects the creation of objects of a kind. The user can always create the cluster. */
   void exhaustQuota(String kind, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
-    quotas.put(kind, engine.now().plus(span));
-  }
-
-  private Optional<WriteResponse.Rejected> overQuota(StoreWriter by, ObjectKey key) {
-    boolean over =
-        by != StoreWriter.USER
-            && engine.now().isBefore(quotas.getOrDefault(key.kind(), Instant.MIN))
-            && env.kubernetes().store().get(key).isEmpty();
-    return over
-        ? Optional.of(WriteResponse.Rejected.because(403, "Forbidden", "exceeded quota"))
-        : Optional.empty();
+    if (kind.equals(Kinds.CLUSTER)) {
+      return;
+    }
+    Restriction quota = Restriction.Type.QUOTA_EXCEEDED.on(kind);
+    env.kubernetes().store().impose(quota);
+    engine.after(span, () -> env.kubernetes().store().lift(quota));
   }
 
   void skew(StoredObject pod, Duration ahead) {

@@ -29,6 +29,7 @@ import io.acko.adapters.simulation.oracle.NoFalseAlarmOracle;
 import io.acko.adapters.simulation.oracle.OneDisruptionOracle;
 import io.acko.adapters.simulation.oracle.Oracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
+import io.acko.adapters.simulation.oracle.OutsideCauseOracle;
 import io.acko.adapters.simulation.oracle.OwnershipOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
@@ -173,6 +174,11 @@ public final class OracleSet {
   /** Adds the oracle for a run without faults. */
   NoFalseAlarmOracle checkAlarms(SimulationEnvironment env) {
     return add(env, alarms);
+  }
+
+  /** Adds the oracle for a run in which every spec is valid. */
+  OutsideCauseOracle checkOutsideCauses(SimulationEnvironment env) {
+    return add(env, new OutsideCauseOracle(env.engine(), convergence, violations));
   }
 
   void checkService(SimulationEnvironment env) {

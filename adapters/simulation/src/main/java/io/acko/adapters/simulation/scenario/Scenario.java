@@ -99,7 +99,8 @@ public record Scenario(
       case ROUTINE ->
           new Scenario(seed, profile, Optional.of(CrashPlan.NEVER))
               .withServers(RoutineWorkload.servers(new Seed(seed)));
-      case REVERTS, MISTAKES, BACKUPS -> new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
+      case REVERTS, MISTAKES, POLICIES, BACKUPS ->
+          new Scenario(seed, profile, Optional.of(CrashPlan.NEVER));
       case ROLL,
           ROLL_WITH_PVCS,
           GROW,
@@ -149,7 +150,16 @@ public record Scenario(
   boolean isFaultFree() {
     boolean injectsFaults =
         switch (profile) {
-          case SWARM, SHORT, CHAOS, SPEC_FUZZ, DURABILITY, REVERTS, MISTAKES, DELETES, BACKUPS ->
+          case SWARM,
+              SHORT,
+              CHAOS,
+              SPEC_FUZZ,
+              DURABILITY,
+              REVERTS,
+              MISTAKES,
+              POLICIES,
+              DELETES,
+              BACKUPS ->
               true;
           default -> false;
         };
@@ -179,6 +189,9 @@ public record Scenario(
     REVERTS,
     /** A mistake in any field, which is reverted or corrected. */
     MISTAKES,
+    /** A valid change meets a policy, quota or webhook, which is later lifted. */
+    POLICIES,
+
     /** Refill restarts on PVCs under faults, with client writes, deletes and truncations. */
     DELETES,
     /** Scheduled backups and restores through disasters. */

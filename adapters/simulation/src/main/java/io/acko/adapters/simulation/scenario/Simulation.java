@@ -103,7 +103,8 @@ public final class Simulation implements OperatorListener {
     if (scenario.profile() != Profile.ROUTINE) {
       load.beginWhenReady();
     }
-    boolean onlyEdits = scenario.profile() == Profile.MISTAKES;
+    boolean onlyEdits =
+        scenario.profile() == Profile.MISTAKES || scenario.profile() == Profile.POLICIES;
     boolean runsCommands = scenario.profile() != Profile.ROUTINE && !onlyEdits;
     if (runsCommands) {
       user.runInfoCommands();
@@ -166,6 +167,7 @@ public final class Simulation implements OperatorListener {
       case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
       case REVERTS -> RevertWorkload.run(env, load);
       case MISTAKES -> MistakeWorkload.run(env, load, oracles.revert());
+      case POLICIES -> PolicyWorkload.run(env, load, oracles.checkOutsideCauses(env));
       case DELETES -> {
         oracles.checkMetadata(env);
         DeletesWorkload.run(env, load);
@@ -196,6 +198,7 @@ public final class Simulation implements OperatorListener {
     return scenario.profile() == Profile.SHORT
         || scenario.profile() == Profile.REVERTS
         || scenario.profile() == Profile.MISTAKES
+        || scenario.profile() == Profile.POLICIES
         || scenario.profile() == Profile.DELETES
         || scenario.profile() == Profile.ROUTINE;
   }

@@ -68,6 +68,7 @@ final class SingleChangeWorkload {
           SPEC_FUZZ,
           REVERTS,
           MISTAKES,
+          POLICIES,
           DURABILITY,
           DELETES,
           BACKUPS,

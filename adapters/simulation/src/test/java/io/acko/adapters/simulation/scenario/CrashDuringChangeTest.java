@@ -44,6 +44,7 @@ class CrashDuringChangeTest {
             Profile.SPEC_FUZZ,
             Profile.REVERTS,
             Profile.MISTAKES,
+            Profile.POLICIES,
             Profile.DURABILITY,
             Profile.DELETES,
             Profile.BACKUPS,

@@ -4,8 +4,8 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Maps seeds to profiles. Of 20 seeds, 9 are short, 3 are swarm, and durability, chaos, spec-fuzz,
- * reverts, mistakes, deletes, backups and routine get one each.
+ * Maps seeds to profiles. Of 20 seeds, 8 are short, 3 are swarm, and durability, chaos, spec-fuzz,
+ * reverts, mistakes, policies, deletes, backups and routine get one each.
  */
 public final class ProfileMix {
   private static final int OF = 20;
@@ -29,6 +29,7 @@ public final class ProfileMix {
       case 9 -> Profile.BACKUPS;
       case 10 -> Profile.ROUTINE;
       case 11 -> Profile.MISTAKES;
+      case 12 -> Profile.POLICIES;
       default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }

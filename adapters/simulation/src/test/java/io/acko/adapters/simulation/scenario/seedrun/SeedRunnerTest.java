@@ -116,26 +116,17 @@ class SeedRunnerTest {
                 .mapToObj(ProfileMix::profile)
                 .collect(Collectors.groupingBy(profile -> profile, Collectors.counting())))
         .isEqualTo(
-            Map.of(
-                Profile.SHORT,
-                9L,
-                Profile.MISTAKES,
-                1L,
-                Profile.ROUTINE,
-                1L,
-                Profile.BACKUPS,
-                1L,
-                Profile.DELETES,
-                1L,
-                Profile.SWARM,
-                3L,
-                Profile.REVERTS,
-                1L,
-                Profile.DURABILITY,
-                1L,
-                Profile.CHAOS,
-                1L,
-                Profile.SPEC_FUZZ,
-                1L));
+            Map.ofEntries(
+                Map.entry(Profile.SHORT, 8L),
+                Map.entry(Profile.POLICIES, 1L),
+                Map.entry(Profile.MISTAKES, 1L),
+                Map.entry(Profile.ROUTINE, 1L),
+                Map.entry(Profile.BACKUPS, 1L),
+                Map.entry(Profile.DELETES, 1L),
+                Map.entry(Profile.SWARM, 3L),
+                Map.entry(Profile.REVERTS, 1L),
+                Map.entry(Profile.DURABILITY, 1L),
+                Map.entry(Profile.CHAOS, 1L),
+                Map.entry(Profile.SPEC_FUZZ, 1L)));
   }
 }
