@@ -6033,6 +6033,11 @@ spec:
                       \ the spec is not applied. Absent while it equals appliedSpec."
                     type: "object"
                     x-kubernetes-preserve-unknown-fields: true
+                  acceptedSpecFails:
+                    description: "True if acceptedSpec has failed on a pod or has\
+                      \ not reached the StatefulSets. A deleted or scaled-down StatefulSet\
+                      \ is then restored from status.appliedSpec."
+                    type: "boolean"
                   bootstrapEnded:
                     description: "Whether spec.bootstrap has ended. Absent without\
                       \ that field."

@@ -137,11 +137,14 @@ public record ObservedCluster(
    * those on lost Kubernetes nodes, which may still respond.
    */
   public List<AerospikeEndpoint> queriedServers() {
-    if (resource.spec().lifecycle().replaceLostPodsAfter().isEmpty()) {
+    List<NodeOutage> outages = NodeOutage.of(this);
+    if (outages.isEmpty()
+        || Stream.of(this, withLastValidSpec())
+            .allMatch(one -> one.spec().lifecycle().replaceLostPodsAfter().isEmpty())) {
       return startedServers();
     }
     Stream<AerospikeEndpoint> lost =
-        NodeOutage.of(this).stream()
+        outages.stream()
             .filter(outage -> outage.node().isLost() && !outage.pod().isServerStarted())
             .flatMap(outage -> outage.pod().endpoint().stream());
     return Stream.concat(startedServers().stream(), lost).toList();

@@ -80,18 +80,22 @@ public record ReconcileContext(
   public Optional<ReconcileContext> withSpecOf(RackStatefulSet set) {
     return set.hasTemplateOf(resource())
         ? Optional.of(this)
-        : resource()
-            .status()
-            .appliedSpec()
-            .map(resource()::withSpec)
-            .filter(set::hasTemplateOf)
-            .map(
-                applied ->
-                    new ReconcileContext(
-                        SafetyContext.of(observed().withResource(applied), operatorState(), now()),
-                        delays,
-                        cache,
-                        /* specUnverified= */ false));
+        : withAppliedSpec().filter(applied -> set.hasTemplateOf(applied.resource()));
+  }
+
+  /** Returns the context with the last spec that was applied completely, if there is one. */
+  public Optional<ReconcileContext> withAppliedSpec() {
+    return resource()
+        .status()
+        .appliedSpec()
+        .map(resource()::withSpec)
+        .map(
+            applied ->
+                new ReconcileContext(
+                    SafetyContext.of(observed().withResource(applied), operatorState(), now()),
+                    delays,
+                    cache,
+                    /* specUnverified= */ false));
   }
 
   /**

@@ -14,6 +14,7 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,9 +52,22 @@ final class PlanBuilder {
   private Optional<PersistedOperatorState> waitState = Optional.empty();
   private boolean planClosed;
 
-  /** How the steps of one policy are planned; sequential ones also depend on each other. */
+  /**
+   * How the steps of one policy are planned.
+   *
+   * @param sequential whether the steps also depend on each other
+   * @param usesAcceptedSpec whether the policy sees the last accepted spec, and therefore also runs
+   *     if the current spec has failed
+   */
   private record Placement(
-      PlannedStep.Role role, List<Dependency> dependencies, boolean sequential) {
+      PlannedStep.Role role,
+      List<Dependency> dependencies,
+      boolean sequential,
+      boolean usesAcceptedSpec) {
+    Placement(PlannedStep.Role role, List<Dependency> dependencies, boolean sequential) {
+      this(role, dependencies, sequential, role == PlannedStep.Role.PROTECTIVE);
+    }
+
     boolean protective() {
       return role == PlannedStep.Role.PROTECTIVE;
     }
@@ -76,9 +90,28 @@ final class PlanBuilder {
     evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), false));
   }
 
-  /** Adds steps that nothing blocks. */
-  void addProtective(ReconcilePolicy policy) {
-    evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(), false));
+  /** Adds steps that no failure or wait of the spec blocks. They follow the last accepted spec. */
+  void addProtective(ReconcilePolicy policy, Dependency... dependencies) {
+    evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(dependencies), false));
+  }
+
+  /** Like {@link #add}, for a disruption that the last accepted spec asks for. */
+  void addAccepted(ReconcilePolicy policy, Dependency... dependencies) {
+    if (!inEffect.specUnverified()) {
+      evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), true, true));
+    }
+  }
+
+  /** Returns whether the policies so far cannot write the StatefulSets from the current spec. */
+  boolean holdsUpStatefulSets() {
+    Predicate<WriteStep> writesOne = step -> Dependency.STATEFUL_SET.matches(step, context);
+    return steps.stream().map(PlannedStep::step).noneMatch(writesOne)
+        && (failure.isPresent() || !waits.isEmpty() || backingOff.stream().anyMatch(writesOne));
+  }
+
+  /** Returns whether a step so far removes a pod. Such steps must end the plan. */
+  boolean removesPod() {
+    return steps.stream().anyMatch(one -> one.step().removesPod());
   }
 
   /** Adds steps whose failure affects only the condition {@code Degraded}. */
@@ -87,10 +120,10 @@ final class PlanBuilder {
   }
 
   private void evaluate(ReconcilePolicy policy, Placement placement) {
-    if (failure.isPresent() && !placement.protective()) {
+    if (failure.isPresent() && !placement.usesAcceptedSpec()) {
       return;
     }
-    switch (policy.evaluate(placement.protective() ? inEffect : context)) {
+    switch (policy.evaluate(placement.usesAcceptedSpec() ? inEffect : context)) {
       case PolicyResult.InSync _ -> {}
       case PolicyResult.Fail(Failure rejected) -> failure = Optional.of(failure.orElse(rejected));
       case PolicyResult.Wait wait -> {

@@ -24,6 +24,7 @@ import io.acko.domain.policy.resources.NetworkIsolationPolicy;
 import io.acko.domain.policy.resources.PodDependenciesPolicy;
 import io.acko.domain.policy.resources.PodMetadataPolicy;
 import io.acko.domain.policy.resources.PvcPolicy;
+import io.acko.domain.policy.resources.RepairPolicy;
 import io.acko.domain.policy.resources.ServicePolicy;
 import io.acko.domain.policy.resources.StatefulSetPolicy;
 import io.acko.domain.policy.resources.UnusedStorageSteps;
@@ -66,20 +67,26 @@ final class ReconcilePipeline {
   private static final ReconcilePolicy VOLUME_CAPACITY = new VolumeCapacityPolicy();
   private static final ReconcilePolicy HIBERNATION = new HibernationPolicy();
   private static final List<ReconcilePolicy> SPEC_GUARDS =
-      List.of(new TemplateSnapshotPolicy(), new DataLossGuardPolicy(), new CapacityGuardPolicy());
+      List.of(
+          new TemplateSnapshotPolicy(),
+          new DataLossGuardPolicy(),
+          new CapacityGuardPolicy(),
+          RepairPolicy::awaitRepair);
   private static final List<ReconcilePolicy> PREFLIGHT =
       List.of(new PreflightPodPolicy(), new PreflightResultPolicy());
 
   /** The mode of a cluster. If several apply, the last one in this list wins. */
   enum Mode {
-    /** The operator applies the spec. If it is invalid, nothing after {@code protect} runs. */
+    /** The operator applies the spec. If it is invalid, it only protects and repairs. */
     ACTIVE,
     /** All pods are stopped or are being stopped, so no policy may wait for an Aerospike node. */
     HIBERNATED,
     /**
-     * The breaker is open, the spec is paused, or deletion protection holds up a deletion. Also
-     * after a rejected dry run, and during a backoff whose failed writes are unknown.
+     * The spec is not applied, because the breaker is open, a dry run was rejected, or a backoff
+     * lasts whose failed writes are unknown. The operator protects and repairs what runs.
      */
+    BLOCKED,
+    /** The spec is paused, or deletion protection holds up a deletion. Nothing is repaired. */
     SUSPENDED,
     /** The resource has a deletion timestamp, and its deletion proceeds. */
     DELETING
@@ -95,8 +102,13 @@ final class ReconcilePipeline {
         protect(plan);
         // The policies below wait for migrations, and a wait must not block this one.
         plan.addProtective(new MigrationSpeedPolicy());
+        // Before every policy that can wait for the lost pod.
+        replaceLostPod(plan);
         prepare(plan);
         converge(plan);
+        if (plan.holdsUpStatefulSets()) {
+          repair(plan);
+        }
         disrupt(plan);
       }
       case HIBERNATED -> {
@@ -106,6 +118,12 @@ final class ReconcilePipeline {
         expandVolumes(plan);
         converge(plan);
         plan.add(HIBERNATION, ALL_WRITES);
+      }
+      case BLOCKED -> {
+        plan.add(DELETION_PROTECTION);
+        protect(plan);
+        replaceLostPod(plan);
+        repair(plan);
       }
       case SUSPENDED -> {
         plan.add(DELETION_PROTECTION);
@@ -137,10 +155,20 @@ final class ReconcilePipeline {
     plan.addProtective(new LateWriteFencingPolicy());
   }
 
+  private static void replaceLostPod(PlanBuilder plan) {
+    plan.addAccepted(new LostPodPolicy(), FINALIZER, PDB, FENCE);
+  }
+
+  /** Protects the database from deleted objects while {@link #converge} cannot restore them. */
+  private static void repair(PlanBuilder plan) {
+    if (!plan.removesPod()) {
+      plan.addProtective(RepairPolicy::dependencies);
+      plan.addProtective(RepairPolicy::statefulSets, CONFIG_MAP, NETWORK_CREATION);
+    }
+  }
+
   /** Does what must come before the spec is written, because any recreated pod would use it. */
   private static void prepare(PlanBuilder plan) {
-    // Before every policy that can wait for the lost pod.
-    plan.add(new LostPodPolicy(), FINALIZER, PDB, FENCE);
     SPEC_GUARDS.forEach(plan::add);
     PREFLIGHT.forEach(plan::add);
     plan.add(UnusedStorageSteps::replace, FINALIZER);

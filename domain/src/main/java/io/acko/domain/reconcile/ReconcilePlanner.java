@@ -153,8 +153,9 @@ public final class ReconcilePlanner {
       CircuitBreakerTransition breaker,
       WriteRetries retries) {
     ReconcileContext inEffect = context.withLastValidSpec();
-    return decision(
-        context, inEffect, mode, evaluate(Mode.SUSPENDED, context, inEffect, retries), breaker);
+    boolean isLeftAlone = context.spec().paused() || context.resource().deleting();
+    Mode phases = isLeftAlone ? Mode.SUSPENDED : Mode.BLOCKED;
+    return decision(context, inEffect, mode, evaluate(phases, context, inEffect, retries), breaker);
   }
 
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */

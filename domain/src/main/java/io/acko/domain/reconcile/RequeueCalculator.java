@@ -10,6 +10,7 @@ import io.acko.domain.disruption.checks.LostPodChecks;
 import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.NodeOutage;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
@@ -74,7 +75,8 @@ final class RequeueCalculator {
     Requeue protection =
         (backsOff ? Requeue.ON_CHANGE : nodePoll(decision, status, now, delays))
             .or(stabilityConfirmation(decision, status, now, delays))
-            .or(deferredSteps(outcomes, now));
+            .or(deferredSteps(outcomes, now))
+            .or(lostPodDue(decision, status, now));
     return switch (decision.mode()) {
       case ReconcileMode.Invalid _, ReconcileMode.BreakerBlocked _ -> byBreaker.or(protection);
       case ReconcileMode.Paused _, ReconcileMode.Deleting _ ->
@@ -99,7 +101,6 @@ final class RequeueCalculator {
                 : Requeue.ON_CHANGE;
         yield recheck(waits, now)
             .or(postponedWork)
-            .or(lostPodDue(decision, status, now))
             .or(nextDisruptionPhase(decision, outcomes, status, now))
             .or(
                 StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes)).isPresent()
@@ -149,11 +150,11 @@ final class RequeueCalculator {
   }
 
   private static Requeue lostPodDue(ReconcileDecision decision, ClusterStatus status, Instant now) {
+    ObservedCluster observed =
+        decision.specAccepted() ? decision.observed() : decision.observed().withLastValidSpec();
     return new Requeue(
-        LostPods.candidates(decision.observed(), status.operatorState()).stream()
-            .flatMap(
-                one ->
-                    LostPodChecks.dueAt(decision.observed(), status.operatorState(), one).stream())
+        LostPods.candidates(observed, status.operatorState()).stream()
+            .flatMap(one -> LostPodChecks.dueAt(observed, status.operatorState(), one).stream())
             .filter(now::isBefore)
             .min(Instant::compareTo));
   }

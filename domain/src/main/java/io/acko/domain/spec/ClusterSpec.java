@@ -169,4 +169,9 @@ public record ClusterSpec(
   public Rack rackOr(Rack other) {
     return rack(other.id()).orElse(other);
   }
+
+  /** Returns the desired number of pods of a rack; 0 if the spec does not list it. */
+  public int sizeOf(int rackId) {
+    return rack(rackId).map(rack -> rackSizes().get(racks().indexOf(rack))).orElse(0);
+  }
 }

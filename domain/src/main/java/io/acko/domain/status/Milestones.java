@@ -16,6 +16,9 @@ import java.util.Optional;
  * @param bootstrapEnded empty if the spec has no {@code bootstrap}
  * @param hasMonitoringObjects whether a ServiceMonitor or PrometheusRule may exist. They are not
  *     watched
+ * @param acceptedSpecFails whether the last accepted spec has failed on a pod or has not reached
+ *     the StatefulSets, while all serving pods run the applied spec. A deleted or scaled-down
+ *     StatefulSet is then restored from the applied spec
  */
 public record Milestones(
     Optional<Instant> readinessChange,
@@ -23,7 +26,8 @@ public record Milestones(
     Optional<Instant> stallStart,
     Optional<Instant> noLossSince,
     Optional<Boolean> bootstrapEnded,
-    boolean hasMonitoringObjects) {
+    boolean hasMonitoringObjects,
+    boolean acceptedSpecFails) {
   /** Nothing is recorded. */
   public static final Milestones NONE =
       new Milestones(
@@ -32,6 +36,7 @@ public record Milestones(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          false,
           false);
 
   /** Returns a copy that records a bootstrap that has not ended. */
@@ -42,6 +47,7 @@ public record Milestones(
         stallStart,
         noLossSince,
         Optional.of(false),
-        hasMonitoringObjects);
+        hasMonitoringObjects,
+        acceptedSpecFails);
   }
 }

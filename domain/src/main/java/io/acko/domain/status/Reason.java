@@ -340,6 +340,11 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "a container keeps terminating for a reason that does not follow from the spec alone",
       "read the container's log with kubectl logs --previous"),
+  STATEFUL_SET_NOT_RESTORED(
+      "StatefulSetNotRestored",
+      Category.POD,
+      "a StatefulSet was deleted or scaled down, and the operator does not restore it because the cluster is paused",
+      "set spec.paused to false, and the operator restores the pods with their PVCs; that also applies any edit of the spec made during the pause"),
   POD_NOT_CREATED(
       "PodNotCreated",
       Category.POD,
@@ -755,6 +760,11 @@ public enum Reason implements ApiEnum {
       Category.PROGRESS,
       "a StatefulSet or PVCs that were never bound are deleted, to create them with the corrected storage",
       "wait; if it takes long, check the finalizers of the object that the message names"),
+  RESTORING_PODS(
+      "RestoringPods",
+      Category.PROGRESS,
+      "pods are missing while the spec is untested or has failed, so they start with the previous spec first",
+      "wait until the pods have started, or correct the spec"),
   PREFLIGHT_RUNNING(
       "PreflightRunning",
       Category.PROGRESS,

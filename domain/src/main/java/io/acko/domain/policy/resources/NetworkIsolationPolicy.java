@@ -22,23 +22,25 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    return PolicyResult.of(steps(context));
+  }
+
+  static List<WriteStep> steps(ReconcileContext context) {
     Optional<ObjectKind> desiredKind = context.spec().networking().policyKind();
     if (desiredKind.isEmpty()) {
-      return PolicyResult.of(delete(context, KINDS, "spec.networkPolicyConfig is disabled"));
+      return delete(context, KINDS, "spec.networkPolicyConfig is disabled");
     }
     if (context.observed().kubernetes().unserved().contains(desiredKind.get())) {
-      return new PolicyResult
-          .InSync(); // The CRD is missing. A policy of the other kind is better than none.
+      return List.of(); // The CRD is missing. A policy of the other kind is better than none.
     }
     List<WriteStep> steps =
         context.apply(NetworkPolicyManifest.of(context.observed(), desiredKind.get()));
-    return PolicyResult.of(
-        steps.isEmpty()
-            ? delete(
-                context,
-                KINDS.stream().filter(kind -> kind != desiredKind.get()).toList(),
-                "a network policy of the other kind has replaced it")
-            : steps);
+    return steps.isEmpty()
+        ? delete(
+            context,
+            KINDS.stream().filter(kind -> kind != desiredKind.get()).toList(),
+            "a network policy of the other kind has replaced it")
+        : steps;
   }
 
   private static List<WriteStep> delete(

@@ -36,7 +36,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    if (awaitsPdb(context) || wouldRestoreFormerMember(context)) {
+    if (mustNotAddPods(context)) {
       return new PolicyResult.InSync();
     }
     List<WriteStep> steps = new ArrayList<>();
@@ -50,6 +50,11 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
       steps.addAll(removedRack(context, removedRack));
     }
     return PolicyResult.of(steps);
+  }
+
+  /** Returns whether no StatefulSet may be written in this reconcile. */
+  static boolean mustNotAddPods(ReconcileContext context) {
+    return awaitsPdb(context) || wouldRestoreFormerMember(context);
   }
 
   /**
@@ -114,7 +119,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     return set.body().map("spec").list("volumeClaimTemplates").items().size();
   }
 
-  private static Manifest statefulSet(ReconcileContext context, Rack rack, int size) {
+  static Manifest statefulSet(ReconcileContext context, Rack rack, int size) {
     ClusterResource owner = context.resource().withoutObservedState();
     Optional<ObservedObject> existing = context.owned(context.names().statefulSet(rack.id()));
     DefaultSecurityContext security = DefaultSecurityContext.of(context.observed(), rack);

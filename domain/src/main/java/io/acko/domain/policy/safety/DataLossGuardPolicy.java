@@ -11,6 +11,8 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.RevertedStorage;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
@@ -70,12 +72,15 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .filter(name -> !desired.contains(name) && mayHaveRecords(context, name));
   }
 
+  /** A rack whose StatefulSet was deleted still has its records on its PVCs. */
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
-    return context.topology().statefulSets().stream()
+    return Stream.concat(
+            context.topology().statefulSets().stream().map(RackStatefulSet::id),
+            RemovedMembers.of(context.observed()).stream().map(RemovedMembers::rack))
         .flatMap(
-            set ->
+            rack ->
                 context
-                    .owned(context.names().configMap(set.id()))
+                    .owned(context.names().configMap(rack))
                     .map(context::replicationFactorsIn)
                     .filter(file -> !file.namespaces().isEmpty())
                     .or(() -> lastValidFactors(context))

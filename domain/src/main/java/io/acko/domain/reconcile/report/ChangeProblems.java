@@ -61,8 +61,12 @@ final class ChangeProblems {
 
   /** Reported first, because every other disruption waits for the lost pod. */
   static Optional<Problem> lostPod(StatusInput input) {
-    for (NodeOutage outage : LostPods.candidates(input.observed(), input.operatorState())) {
-      if (DisruptionGuard.check(input.safety(), LostPodChecks.request(outage))
+    // The option of the accepted spec decides, but that spec does not show a pause.
+    ObservedCluster observed =
+        input.observed().spec().paused() ? input.observed() : input.inEffect();
+    for (NodeOutage outage : LostPods.candidates(observed, input.operatorState())) {
+      SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
+      if (DisruptionGuard.check(context, LostPodChecks.request(outage))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
         String pod = outage.pod().name();
         Problem node = outage.problem(input.observed());

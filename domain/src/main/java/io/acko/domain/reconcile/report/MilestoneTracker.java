@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class MilestoneTracker {
   private MilestoneTracker() {}
 
-  static Milestones of(StatusInput input, ClusterHealth health, boolean ready) {
+  static Milestones of(StatusInput input, ClusterHealth health, boolean ready, boolean completed) {
     Milestones before = input.before().milestones();
     Instant now = input.now().truncatedTo(ChronoUnit.SECONDS);
     boolean wasReady = input.before().trueCondition(ConditionType.READY).isPresent();
@@ -39,7 +39,8 @@ final class MilestoneTracker {
             .filter(_ -> StalledMigrations.isStalled(input.observed())),
         lossTime(input).or(before::noLossSince).or(() -> Optional.of(now)),
         BootstrapState.of(input.inEffect()).map(BootstrapState::hasEnded),
-        FeatureProblems.hasMonitoringObjects(input));
+        FeatureProblems.hasMonitoringObjects(input),
+        AcceptedSpecTracker.fails(input, completed));
   }
 
   /** Unflushed writes and the records of a cache are no reason to keep older backups. */

@@ -1,7 +1,10 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -9,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Finds the pods that do not run, and the members that are missing from the Aerospike cluster. */
 final class PodProblems {
@@ -18,7 +22,8 @@ final class PodProblems {
    * A missing member gets the advice for its cause, if that is known, so the two cannot conflict.
    */
   static List<Problem> of(
-      StatusInput input, List<Problem> causes, SortedMap<String, Member> members) {
+      StatusInput input, List<Problem> ofPods, SortedMap<String, Member> members) {
+    List<Problem> causes = Stream.concat(notRestored(input), ofPods.stream()).toList();
     List<Problem> all = new ArrayList<>(causes);
     members.forEach(
         (pod, member) ->
@@ -70,5 +75,30 @@ final class PodProblems {
             .orElse("");
     return Reason.of(member.state().text())
         .map(reason -> new Problem(reason, pod, pod + " " + state + node));
+  }
+
+  /** The operator restores removed members in every other mode, so only a pause needs a person. */
+  private static Stream<Problem> notRestored(StatusInput input) {
+    ObservedCluster observed = input.inEffect();
+    if (!(input.mode() instanceof ReconcileMode.Paused)
+        || observed.resource().hasStoppedForHibernation()) {
+      return Stream.empty();
+    }
+    return RemovedMembers.of(observed).stream()
+        .flatMap(
+            removed ->
+                removed.pods().stream()
+                    .filter(
+                        pod -> observed.pod(pod).filter(found -> !found.terminating()).isEmpty())
+                    .map(
+                        pod ->
+                            new Problem(
+                                Reason.STATEFUL_SET_NOT_RESTORED,
+                                pod,
+                                "%s: StatefulSet %s was %s, and a paused cluster is not repaired"
+                                    .formatted(
+                                        pod,
+                                        observed.names().statefulSet(removed.rack()).name(),
+                                        removed.deleted() ? "deleted" : "scaled down"))));
   }
 }

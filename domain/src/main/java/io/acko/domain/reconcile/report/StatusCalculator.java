@@ -91,7 +91,7 @@ public final class StatusCalculator {
             .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
-            .milestones(MilestoneTracker.of(input, health, phase.isReady(input, health)))
+            .milestones(MilestoneTracker.of(input, health, phase.isReady(input, health), completed))
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())

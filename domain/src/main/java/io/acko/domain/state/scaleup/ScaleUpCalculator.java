@@ -7,9 +7,12 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
@@ -103,7 +106,7 @@ public final class ScaleUpCalculator {
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
       Optional<RackStatefulSet> set = topology.forRack(spec.racks().get(i).id());
-      int running = set.map(RackStatefulSet::retainedReplicas).orElse(0);
+      int running = retainedReplicas(observed, topology, spec.racks().get(i).id());
       int lastKnownReplicas =
           set.isPresent() ? 0 : lastKnownReplicas(observed, spec.racks().get(i).id());
       int desired = Math.max(spec.rackSizes().get(i), lastKnownReplicas);
@@ -113,6 +116,44 @@ public final class ScaleUpCalculator {
       replicas.add(running + made);
     }
     return replicas;
+  }
+
+  /**
+   * Returns the replica count that gives a rack back the pods that it had, and no new ones. These
+   * are the members of the last stable cluster, and the pods of an unfinished scale-up that have
+   * left a PVC behind.
+   */
+  public static int formerReplicas(ObservedCluster observed, Rack rack) {
+    RackTopology topology = RackTopology.of(observed);
+    int retained = retainedReplicas(observed, topology, rack.id());
+    int former = Math.max(retained, RemovedMembers.memberCount(observed, rack.id()));
+    List<String> podsWithPvc = ClusterPvcs.of(observed).all().stream().map(Pvc::pod).toList();
+    while (former < observed.spec().sizeOf(rack.id())
+        && podsWithPvc.contains(observed.names().pod(rack.id(), former))) {
+      former++;
+    }
+    int room = Math.max(0, ClusterSpec.MAX_SIZE - occupiedSlots(topology, observed));
+    return retained + unobstructed(observed, rack, retained, Math.min(former - retained, room));
+  }
+
+  /**
+   * Returns the replica count below which a rack must not go. After {@code kubectl delete
+   * --cascade=orphan} its pods still run, and a smaller StatefulSet would delete the surplus ones.
+   */
+  private static int retainedReplicas(ObservedCluster observed, RackTopology topology, int rack) {
+    Optional<RackStatefulSet> set = topology.forRack(rack);
+    if (set.isPresent()) {
+      return set.get().retainedReplicas();
+    }
+    return IntStream.rangeClosed(1, ClusterSpec.MAX_SIZE)
+        .filter(
+            count ->
+                observed
+                    .pod(observed.names().pod(rack, count - 1))
+                    .filter(pod -> !pod.terminating())
+                    .isPresent())
+        .max()
+        .orElse(0);
   }
 
   /** Returns how many of the additional pods can be created before one would get a stale PVC. */

@@ -40,8 +40,11 @@ public final class PodFailures {
         .isPresent();
   }
 
-  /** Compares with the spec, because the StatefulSet gets a correction only later. */
-  private static boolean hasRevision(ObservedPod pod, ClusterSpec spec) {
+  /**
+   * Returns whether the pod has the configuration and pod spec that the spec produces. It does not
+   * compare with the StatefulSet, which gets a correction only later.
+   */
+  public static boolean hasRevision(ObservedPod pod, ClusterSpec spec) {
     return spec.rack(pod.rack())
         .filter(rack -> ServerConfig.of(spec, rack).hash().equals(pod.revision().configHash()))
         .filter(rack -> PodSpecHash.matches(pod.revision().podSpecHash(), spec, rack))

@@ -136,6 +136,7 @@ final class RandomStatusGenerator {
             maybe(this::time),
             maybe(this::time),
             maybe(random::nextBoolean),
+            random.nextBoolean(),
             random.nextBoolean()),
         new TreeMap<>(
             Map.of(

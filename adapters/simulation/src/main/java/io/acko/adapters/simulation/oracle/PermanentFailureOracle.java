@@ -4,7 +4,9 @@ import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
@@ -12,8 +14,12 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSpecHash;
+import io.acko.domain.status.ClusterStatus;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
- * allows only the writes that protect the pods, the cleanup of preflight pods, and the deletion
- * protection finalizer.
+ * allows only these writes: those that protect the pods, the repairs that an earlier spec asks for,
+ * the cleanup of preflight pods, and the deletion protection finalizer.
  */
 public final class PermanentFailureOracle implements Oracle {
   private static final Set<String> PROTECTIVE_ANNOTATIONS =
@@ -129,6 +135,53 @@ public final class PermanentFailureOracle implements Oracle {
             && (kind == ObjectKind.CONFIG_MAP || kind == ObjectKind.SERVICE));
   }
 
+  /** Returns whether the step only brings back what the cluster had under an earlier spec. */
+  private static boolean repairs(ClusterResource owner, WriteStep step) {
+    ClusterStatus status = owner.status();
+    int members =
+        status
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .map(stable -> stable.replicasOf(step.target().name()))
+            .orElse(ClusterSpec.MAX_SIZE);
+    boolean replacesLostPods =
+        status
+            .lastValidSpec()
+            .map(ClusterSpec::read)
+            .flatMap(spec -> spec.lifecycle().replaceLostPodsAfter())
+            .isPresent();
+    boolean reverts = status.milestones().acceptedSpecFails();
+    return switch (step) {
+      case WriteStep.Scale scale -> scale.from() < scale.replicas() && scale.replicas() <= members;
+      case WriteStep.RestartPod restart ->
+          replacesLostPods && restart.method() == WriteStep.RemovalMethod.FORCE;
+      case WriteStep.Delete delete ->
+          replacesLostPods && delete.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM;
+      case WriteStep.Apply apply ->
+          switch (apply.target().kind()) {
+            case STATEFUL_SET ->
+                members > 0
+                    && (reverts || apply.expected().isEmpty())
+                    && (reverts ? status.appliedSpec() : status.lastValidSpec())
+                        .filter(spec -> hasTemplateOf(apply, owner.withSpec(spec)))
+                        .isPresent();
+            case CONFIG_MAP -> reverts;
+            case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> apply.expected().isEmpty();
+            default -> false;
+          };
+      default -> false;
+    };
+  }
+
+  private static boolean hasTemplateOf(WriteStep.Apply set, ClusterResource earlier) {
+    Rack rack = earlier.rack(earlier.names().rackOf(set.target()).orElseThrow());
+    JsonObject hashes =
+        set.manifest().body().map("spec").map("template").map("metadata").map("annotations");
+    return hashes.has(ObjectNames.CONFIG_HASH, ServerConfig.of(earlier.spec(), rack).hash())
+        && hashes.has(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(earlier.spec(), rack));
+  }
+
   private static boolean protects(IoRequest call) {
     return call
             instanceof
@@ -140,9 +193,11 @@ public final class PermanentFailureOracle implements Oracle {
 
   private static boolean appliesSpec(IoRequest call) {
     return switch (call) {
-      case IoRequest.Write write -> !protectsPods(write.step());
+      case IoRequest.Write write ->
+          !protectsPods(write.step()) && !repairs(write.owner(), write.step());
       case IoRequest.DryRunApply dryRun ->
-          !dryRun.steps().stream().allMatch(PermanentFailureOracle::protectsPods);
+          !dryRun.steps().stream()
+              .allMatch(step -> protectsPods(step) || repairs(dryRun.owner(), step));
       case IoRequest.SendCommands _ -> true;
       case IoRequest.ReadNodes _,
           IoRequest.ReadConfig _,

@@ -34,7 +34,10 @@ record InternalStatus(
     @JsonPropertyDescription("Whether spec.bootstrap has ended. Absent without that field.")
         Optional<Boolean> bootstrapEnded,
     @JsonPropertyDescription("Whether a ServiceMonitor or PrometheusRule may exist.")
-        boolean hasMonitoringObjects) {
+        boolean hasMonitoringObjects,
+    @JsonPropertyDescription(
+            "True if acceptedSpec has failed on a pod or has not reached the StatefulSets. A deleted or scaled-down StatefulSet is then restored from status.appliedSpec.")
+        Optional<Boolean> acceptedSpecFails) {
   static InternalStatus of(ClusterStatus status) {
     Milestones milestones = status.milestones();
     return new InternalStatus(
@@ -46,7 +49,8 @@ record InternalStatus(
         milestones.stallStart(),
         milestones.noLossSince(),
         milestones.bootstrapEnded(),
-        milestones.hasMonitoringObjects());
+        milestones.hasMonitoringObjects(),
+        milestones.acceptedSpecFails() ? Optional.of(true) : Optional.empty());
   }
 
   Milestones toMilestones() {
@@ -56,6 +60,7 @@ record InternalStatus(
         stallStartTime,
         noLossSince,
         bootstrapEnded,
-        hasMonitoringObjects);
+        hasMonitoringObjects,
+        acceptedSpecFails.orElse(false));
   }
 }

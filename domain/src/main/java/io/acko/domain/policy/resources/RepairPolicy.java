@@ -1,0 +1,194 @@
+package io.acko.domain.policy.resources;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RemovedMembers;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the database running while the spec cannot be applied.
+ *
+ * <p>Normally the policies that apply the spec also undo the deletion of an object, or a manual
+ * scale-down of a StatefulSet. They do not run while the circuit breaker is open, the spec is
+ * invalid or a change waits. This policy then restores what ran before, so that a mistake in the
+ * spec and a deleted StatefulSet do not add up to an outage.
+ *
+ * <p>It builds the objects from the last accepted spec. If that spec is known not to work ({@link
+ * Milestones#acceptedSpecFails}), it builds them from the applied spec, which the serving pods ran.
+ * It never adds a pod that the cluster did not have.
+ */
+public final class RepairPolicy {
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  private RepairPolicy() {}
+
+  /**
+   * Restores the ConfigMaps, Services and network policy. A StatefulSet depends on these writes.
+   */
+  public static PolicyResult dependencies(ReconcileContext accepted) {
+    if (!isRepairable(accepted)) {
+      return new PolicyResult.InSync();
+    }
+    // An object that only the accepted spec asks for has never existed, and its creation may be
+    // the very write that keeps failing.
+    List<ObjectRef> existedBefore =
+        accepted.withAppliedSpec().stream()
+            .flatMap(RepairPolicy::missingObjects)
+            .map(WriteStep::target)
+            .toList();
+    ReconcileContext source = source(accepted);
+    List<WriteStep> steps = new ArrayList<>(revertedConfigMaps(accepted));
+    if (!existedBefore.isEmpty()) {
+      missingObjects(source)
+          .filter(step -> existedBefore.contains(step.target()))
+          .forEach(steps::add);
+    }
+    return PolicyResult.of(steps);
+  }
+
+  /** Restores the StatefulSets that were deleted or scaled down manually. */
+  public static PolicyResult statefulSets(ReconcileContext accepted) {
+    if (!isRepairable(accepted) || StatefulSetPolicy.mustNotAddPods(accepted)) {
+      return new PolicyResult.InSync();
+    }
+    ReconcileContext source = source(accepted);
+    List<WriteStep> steps = new ArrayList<>();
+    for (RemovedMembers removed : RemovedMembers.of(source.observed())) {
+      Optional<RackStatefulSet> set = source.topology().forRack(removed.rack());
+      if (set.isPresent() && !reverts(accepted, removed)) {
+        steps.add(set.get().scaleTo(set.get().retainedReplicas(), "it was scaled down manually"));
+        continue;
+      }
+      Rack rack = source.resource().rack(removed.rack());
+      int replicas = ScaleUpCalculator.formerReplicas(accepted.observed(), rack);
+      if (replicas > 0) {
+        steps.addAll(source.apply(StatefulSetPolicy.statefulSet(source, rack, replicas)));
+      }
+    }
+    return PolicyResult.of(steps);
+  }
+
+  /** Holds back a spec that must not be the one with which the removed pods start again. */
+  public static PolicyResult awaitRepair(ReconcileContext context) {
+    if (!isRepairable(context)) {
+      return new PolicyResult.InSync();
+    }
+    if (context.resource().isSpecAccepted()) {
+      return restoresAppliedSpec(context)
+          ? PolicyResult.waitFor(
+              Reason.RESTORING_PODS,
+              "The last attempt to apply the spec has failed, so the missing pods start with the previous spec first",
+              RECHECK)
+          : new PolicyResult.InSync();
+    }
+    return awaitsStatefulSet(context)
+        ? PolicyResult.waitFor(
+            Reason.RESTORING_PODS,
+            "The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first."
+                + " If the API server rejects that, set spec.lifecycle.preflight to false to apply the new spec untested",
+            RECHECK)
+        : new PolicyResult.InSync();
+  }
+
+  /**
+   * The preflight and the checks for data loss compare a new spec with the StatefulSets. Without
+   * one, all of its pods would start with a spec that nothing has checked.
+   */
+  private static boolean awaitsStatefulSet(ReconcileContext context) {
+    boolean isOverridden =
+        !context.resource().lifecycle().hasPreflight()
+            && context.observed().status().problem(Reason.PROTECTION_DEGRADED).isPresent();
+    if (isOverridden || context.resource().status().lastValidSpec().isEmpty()) {
+      return false;
+    }
+    ObservedCluster accepted = context.observed().withLastValidSpec();
+    return RemovedMembers.of(accepted).stream()
+        .filter(removed -> removed.deleted() && context.spec().rack(removed.rack()).isPresent())
+        .anyMatch(
+            removed ->
+                ScaleUpCalculator.formerReplicas(accepted, accepted.resource().rack(removed.rack()))
+                    > 0);
+  }
+
+  /** If the failed spec were written again too early, all restored pods would start with it. */
+  private static boolean restoresAppliedSpec(ReconcileContext accepted) {
+    if (!hasFailed(accepted)) {
+      return false;
+    }
+    ReconcileContext source = source(accepted);
+    return RemovedMembers.of(source.observed()).stream().anyMatch(one -> reverts(accepted, one))
+        || accepted.topology().statefulSets().stream()
+            .filter(set -> set.hasTemplateOf(source.resource()))
+            .flatMap(set -> set.pods().stream())
+            .anyMatch(pod -> isStarting(accepted, pod));
+  }
+
+  /** A pod that cannot start does not count, because the spec may be what it needs. */
+  private static boolean isStarting(ReconcileContext context, String name) {
+    Optional<ObservedPod> pod = context.observed().pod(name);
+    if (pod.isEmpty()) {
+      return new PendingPods(context.observed())
+          .problems(context.now()).stream().noneMatch(Problem::needsPerson);
+    }
+    return !pod.get().isServerStarted() && pod.get().problem().isEmpty();
+  }
+
+  /** A hibernated cluster has no pods to restore, and a resume is a change of the spec. */
+  private static boolean isRepairable(ReconcileContext accepted) {
+    return !accepted.specUnverified()
+        && accepted.hasEverFormed()
+        && !accepted.resource().hasStoppedForHibernation()
+        && !accepted.isHibernating();
+  }
+
+  private static boolean hasFailed(ReconcileContext accepted) {
+    return accepted.observed().status().milestones().acceptedSpecFails();
+  }
+
+  /** Returns whether the rack must get the template and configuration of the applied spec. */
+  private static boolean reverts(ReconcileContext accepted, RemovedMembers removed) {
+    return hasFailed(accepted) && source(accepted).spec().rack(removed.rack()).isPresent();
+  }
+
+  private static ReconcileContext source(ReconcileContext accepted) {
+    return hasFailed(accepted) ? accepted.withAppliedSpec().orElse(accepted) : accepted;
+  }
+
+  private static List<WriteStep> revertedConfigMaps(ReconcileContext accepted) {
+    ReconcileContext source = source(accepted);
+    List<ObjectRef> configMaps =
+        RemovedMembers.of(source.observed()).stream()
+            .filter(removed -> reverts(accepted, removed))
+            .map(removed -> source.names().configMap(removed.rack()))
+            .toList();
+    return configMaps.isEmpty()
+        ? List.of()
+        : ConfigMapSteps.of(source).stream()
+            .filter(step -> configMaps.contains(step.target()))
+            .toList();
+  }
+
+  /** Returns the steps that create the objects that the spec asks for and that do not exist. */
+  private static Stream<WriteStep> missingObjects(ReconcileContext context) {
+    return Stream.of(
+            ConfigMapSteps.of(context),
+            ServiceSteps.of(context),
+            NetworkIsolationPolicy.steps(context))
+        .flatMap(List::stream)
+        .filter(step -> context.observed().object(step.target()).isEmpty());
+  }
+}

@@ -1,0 +1,61 @@
+package io.acko.domain.state.topology;
+
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.status.StableClusterSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The members of one rack that a user or another controller has removed, by deleting the rack's
+ * StatefulSet or by scaling it down. No check has shown that the other Aerospike nodes have their
+ * records, so the operator restores them.
+ *
+ * @param rack the rack ID
+ * @param pods the names of the removed pods
+ * @param deleted true if the StatefulSet is gone, and false if it was scaled down
+ */
+public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
+  public RemovedMembers {
+    pods = List.copyOf(pods);
+  }
+
+  /** Returns one entry for each affected rack. A deleted rack counts only if the spec lists it. */
+  public static List<RemovedMembers> of(ObservedCluster observed) {
+    RackTopology topology = RackTopology.of(observed);
+    List<RemovedMembers> all = new ArrayList<>();
+    for (RackStatefulSet set : topology.scaledDownManually()) {
+      if (!set.object().terminating()) {
+        List<String> pods = set.retainedPods().subList(set.replicas(), set.retainedReplicas());
+        all.add(new RemovedMembers(set.id(), pods, /* deleted= */ false));
+      }
+    }
+    for (Rack rack : observed.spec().racks()) {
+      if (topology.forRack(rack.id()).isPresent()) {
+        continue;
+      }
+      List<String> pods =
+          IntStream.range(0, memberCount(observed, rack.id()))
+              .mapToObj(ordinal -> observed.names().pod(rack.id(), ordinal))
+              .toList();
+      if (!pods.isEmpty()) {
+        all.add(new RemovedMembers(rack.id(), pods, /* deleted= */ true));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * Returns the replica count with which a rack has all members of the last stable cluster. A
+   * status that the Go operator wrote names no members, so the size of the applied spec stands in.
+   */
+  public static int memberCount(ObservedCluster observed, int rack) {
+    Optional<StableClusterSnapshot> stable = observed.storedState().disruption().lastStable();
+    if (stable.isPresent()) {
+      return stable.get().replicasOf(observed.names().statefulSet(rack).name());
+    }
+    return observed.resource().appliedSpec().map(applied -> applied.sizeOf(rack)).orElse(0);
+  }
+}
