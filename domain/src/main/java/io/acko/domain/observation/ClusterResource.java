@@ -15,6 +15,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -156,6 +157,17 @@ public record ClusterResource(
   /** Returns {@code spec.lifecycle}, which a template cannot set. */
   public LifecycleSettings lifecycle() {
     return spec.lifecycle();
+  }
+
+  /**
+   * Returns how long a Kubernetes node must be lost before its pod is replaced. The replacement can
+   * delete PVCs, so an edit that removes or lengthens the time counts even if it is not accepted.
+   */
+  public Optional<Duration> replaceLostPodsAfter() {
+    Optional<Duration> written = LifecycleSettings.in(rawSpec).replaceLostPodsAfter();
+    return lifecycle()
+        .replaceLostPodsAfter()
+        .flatMap(time -> written.map(other -> Collections.max(List.of(time, other))));
   }
 
   /** Returns whether hibernation is requested, or the cluster has not yet resumed from it. */

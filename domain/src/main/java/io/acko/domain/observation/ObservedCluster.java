@@ -137,14 +137,11 @@ public record ObservedCluster(
    * those on lost Kubernetes nodes, which may still respond.
    */
   public List<AerospikeEndpoint> queriedServers() {
-    List<NodeOutage> outages = NodeOutage.of(this);
-    if (outages.isEmpty()
-        || Stream.of(this, withLastValidSpec())
-            .allMatch(one -> one.spec().lifecycle().replaceLostPodsAfter().isEmpty())) {
+    if (resource.replaceLostPodsAfter().isEmpty()) {
       return startedServers();
     }
     Stream<AerospikeEndpoint> lost =
-        outages.stream()
+        NodeOutage.of(this).stream()
             .filter(outage -> outage.node().isLost() && !outage.pod().isServerStarted())
             .flatMap(outage -> outage.pod().endpoint().stream());
     return Stream.concat(startedServers().stream(), lost).toList();

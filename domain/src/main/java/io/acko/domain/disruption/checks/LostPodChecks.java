@@ -44,9 +44,7 @@ public final class LostPodChecks {
     return Stream.of(outage.node().since(), left, created)
         .flatMap(Optional::stream)
         .max(Instant::compareTo)
-        .flatMap(
-            since ->
-                observed.resource().spec().lifecycle().replaceLostPodsAfter().map(since::plus));
+        .flatMap(since -> observed.resource().replaceLostPodsAfter().map(since::plus));
   }
 
   static List<String> checkVolumesExclusive(SafetyContext context) {

@@ -14,8 +14,7 @@ public final class LostPods {
   /** Returns the pods that the option applies to. Lost nodes are not tracked during a resume. */
   public static List<NodeOutage> candidates(
       ObservedCluster observed, PersistedOperatorState state) {
-    return observed.resource().spec().lifecycle().replaceLostPodsAfter().isEmpty()
-            || state.hibernation().isPresent()
+    return observed.resource().replaceLostPodsAfter().isEmpty() || state.hibernation().isPresent()
         ? List.of()
         : NodeOutage.of(observed).stream()
             .filter(outage -> outage.node().isLost())

@@ -36,10 +36,14 @@ final class ConfigMapSteps {
   private ConfigMapSteps() {}
 
   static List<WriteStep> of(ReconcileContext context) {
+    return of(context, DeferredFactors.of(context.safety()));
+  }
+
+  /** Plans the writes with replication factors that replace those of the spec. */
+  static List<WriteStep> of(ReconcileContext context, SortedMap<String, Integer> factors) {
     ClusterResource owner = context.resource().withoutObservedState();
     List<String> existingPods = existingPods(context);
     int quorum = MinClusterSize.of(context.observed());
-    SortedMap<String, Integer> deferredFactors = DeferredFactors.of(context.safety());
     JsonObject backup =
         StatusBackup.annotations(context.observed(), context.operatorState().operation());
     JsonObject refillDue =
@@ -63,7 +67,7 @@ final class ConfigMapSteps {
               rack,
               existingPods,
               quorum,
-              deferredFactors,
+              factors,
               mark,
               backup.overlaidBy(SupersededStorage.annotations(context.observed(), rack)),
               startupFiles(context.observed(), rack.id(), mark)

@@ -7,6 +7,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -133,16 +136,18 @@ public final class RepairPolicy {
     return RemovedMembers.of(source.observed()).stream().anyMatch(one -> reverts(accepted, one))
         || accepted.topology().statefulSets().stream()
             .filter(set -> set.hasTemplateOf(source.resource()))
-            .flatMap(set -> set.pods().stream())
-            .anyMatch(pod -> isStarting(accepted, pod));
+            .anyMatch(set -> set.pods().stream().anyMatch(pod -> isStarting(accepted, set, pod)));
   }
 
   /** A pod that cannot start does not count, because the spec may be what it needs. */
-  private static boolean isStarting(ReconcileContext context, String name) {
+  private static boolean isStarting(ReconcileContext context, RackStatefulSet set, String name) {
     Optional<ObservedPod> pod = context.observed().pod(name);
     if (pod.isEmpty()) {
+      // A pod that fails in another rack does not keep this StatefulSet from creating its pods.
       return new PendingPods(context.observed())
-          .problems(context.now()).stream().noneMatch(Problem::needsPerson);
+          .problems(context.now()).stream()
+              .filter(problem -> set.pods().contains(problem.subject()))
+              .noneMatch(Problem::needsPerson);
     }
     return !pod.get().isServerStarted() && pod.get().problem().isEmpty();
   }
@@ -177,9 +182,25 @@ public final class RepairPolicy {
             .toList();
     return configMaps.isEmpty()
         ? List.of()
-        : ConfigMapSteps.of(source).stream()
+        : ConfigMapSteps.of(source, presentFactors(source)).stream()
             .filter(step -> configMaps.contains(step.target()))
             .toList();
+  }
+
+  /**
+   * The running nodes got the replication factors of the failed spec before the ConfigMaps did. A
+   * node that started with the previous factors could not join them.
+   */
+  private static SortedMap<String, Integer> presentFactors(ReconcileContext source) {
+    SortedMap<String, Integer> factors = new TreeMap<>();
+    for (Rack rack : source.spec().racks()) {
+      source
+          .owned(source.names().configMap(rack.id()))
+          .map(source::replicationFactorsIn)
+          .ifPresent(file -> file.byNamespace().forEach(factors::putIfAbsent));
+    }
+    factors.keySet().retainAll(ReplicationFactors.of(source.spec()).namespaces());
+    return factors;
   }
 
   /** Returns the steps that create the objects that the spec asks for and that do not exist. */

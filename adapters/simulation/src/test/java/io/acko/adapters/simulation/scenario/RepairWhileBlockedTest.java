@@ -124,6 +124,47 @@ class RepairWhileBlockedTest {
   }
 
   @Test
+  void keepsALostPodOnceTheUserHasRemovedTheOption() {
+    cluster.spec().replaceLostPods("10m", true);
+    start();
+    cluster.edit(Block.INVALID_SPEC.edit).advance(WHILE);
+    StoredObject lost = env.user().pods().get(1);
+    env.aerospike().kill(lost.key());
+    env.kubernetes().failNodeOf(lost.key(), Duration.ofHours(1));
+    cluster.advance(WHILE);
+
+    env.user().edit(resource -> resource.with("spec", resource.map("spec").without("lifecycle")));
+    cluster.advance(Duration.ofMinutes(15));
+
+    assertThat(cluster.podUids()).contains(lost.uid().text());
+  }
+
+  @Test
+  void restoresTheAppliedSpecWhileAPodOfAnotherRackFails() {
+    cluster.spec().racks(2);
+    String image = start(4);
+    cluster.edit(Block.FAILED_POD.edit).advance(WHILE);
+
+    env.user().delete(Kinds.STATEFUL_SET, "demo-2");
+    cluster.advance(WHILE);
+
+    assertThat(readyImages()).containsExactly(image, image, image);
+  }
+
+  @Test
+  void restoresARackWithTheReplicationFactorOfTheRunningNodes() {
+    cluster.spec().racks(2);
+    String image = start(4);
+    cluster.edit(Block.FAILED_POD.edit.andThen(spec -> spec.replicationFactor(3))).advance(WHILE);
+    cluster.edit(spec -> spec.enterprise(true)).advance(WHILE);
+
+    env.user().delete(Kinds.STATEFUL_SET, "demo-1");
+    cluster.advance(WHILE);
+
+    assertThat(readyImages()).hasSize(4).containsOnly(image);
+  }
+
+  @Test
   void leavesAPausedClusterAloneAndSaysWhatToDo() {
     start();
     cluster.edit(spec -> spec.paused(true)).advance(WHILE);
@@ -156,8 +197,12 @@ class RepairWhileBlockedTest {
 
   /** Starts three pods with records on PVCs, and returns their image. */
   private String start() {
+    return start(3);
+  }
+
+  private String start(int pods) {
     env.kubernetes().setPodBehavior(InvalidEdit.POD_BEHAVIOR);
-    cluster.spec().size(3).pvcs(true);
+    cluster.spec().size(pods).pvcs(true);
     cluster.withoutWebhook().start().writeRecords(50).advance(Duration.ofMinutes(1));
     return readyImages().getFirst();
   }
