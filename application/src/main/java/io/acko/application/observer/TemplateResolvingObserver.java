@@ -34,7 +34,10 @@ public final class TemplateResolvingObserver implements ClusterObserver {
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
     return clusters
         .observe(key)
-        .map(cluster -> cluster.withResource(resolve(withRecordedState(cluster))));
+        .map(cluster -> cluster.withResource(withRecordedState(cluster)))
+        .map(
+            cluster ->
+                cluster.withResource(resolve(cluster.resource(), TemplateResolver.of(cluster))));
   }
 
   private static ClusterResource withRecordedState(ObservedCluster cluster) {
@@ -46,7 +49,10 @@ public final class TemplateResolvingObserver implements ClusterObserver {
 
   /** Returns the resource with its template applied, as a reconcile sees it. */
   public ClusterResource resolve(ClusterResource resource) {
-    TemplateResolver resolver = resource.templateResolver();
+    return resolve(resource, resource.templateResolver());
+  }
+
+  private ClusterResource resolve(ClusterResource resource, TemplateResolver resolver) {
     ReadResult<JsonObject> live =
         resource.spec().templateName().map(templates::template).orElse(NONE);
     return resource.with(resolver.with(live, time.now()));

@@ -46,9 +46,17 @@ record SentFields(JsonObject body) {
   private static final Pattern DISABLED =
       Pattern.compile("(?i)disallowed by cluster policy|feature[- ]?gate");
 
+  /**
+   * This error does not say which field differs. Validation already rejects the changes of the spec
+   * that would cause it, so a mutating webhook is the likelier cause.
+   */
+  private static final String STATEFUL_SET_CHANGED = "Forbidden: updates to statefulset spec";
+
   /** Returns whether the fields that were sent are enough to cause this error. */
   boolean explain(ApiAnswer.Cause cause) {
-    if (ALLOCATED.matcher(cause.field()).lookingAt() || DISABLED.matcher(cause.message()).find()) {
+    if (ALLOCATED.matcher(cause.field()).lookingAt()
+        || DISABLED.matcher(cause.message()).find()
+        || cause.message().startsWith(STATEFUL_SET_CHANGED)) {
       return false;
     }
     List<String> path = STEP.matcher(cause.field()).results().map(SentFields::step).toList();

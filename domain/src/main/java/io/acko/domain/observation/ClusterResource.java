@@ -249,6 +249,12 @@ public record ClusterResource(
     return copy(otherFinalizers, otherAnnotations, spec, status, template);
   }
 
+  /** Returns whether the status shows that the cluster has ever been stable. */
+  public boolean hasEverFormed() {
+    return status.appliedSpec().isPresent()
+        || status.operatorState().disruption().lastStable().isPresent();
+  }
+
   /** Returns the resolver that selects the template snapshot. */
   public TemplateResolver templateResolver() {
     boolean resyncRequested = "true".equals(annotations.get(TemplateResolver.RESYNC));

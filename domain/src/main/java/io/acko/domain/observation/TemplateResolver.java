@@ -2,7 +2,12 @@ package io.acko.domain.observation;
 
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.TemplateSnapshot;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -11,7 +16,8 @@ import java.util.Optional;
  * Selects the template snapshot for a reconcile.
  *
  * <p>A snapshot stays in use until the user sets the resync annotation or references a different
- * template, so that editing a template does not restart all its clusters.
+ * template, so that editing a template does not restart all its clusters. The exception is a
+ * cluster that has never run: see {@link #of}.
  *
  * @param spec the spec as the user wrote it
  * @param snapshot the snapshot in the status
@@ -21,6 +27,41 @@ public record TemplateResolver(
     JsonObject spec, Optional<TemplateSnapshot> snapshot, boolean resyncRequested) {
   /** The annotation that requests a new snapshot if its value is {@code true}. */
   public static final String RESYNC = "acko.io/resync-template";
+
+  /**
+   * Returns the resolver for a cluster. If the cluster has never run and cannot start, a change of
+   * its template may be the correction, and restarts no server. It then needs no resync annotation.
+   */
+  public static TemplateResolver of(ObservedCluster observed) {
+    TemplateResolver resolver = observed.resource().templateResolver();
+    return resolver.snapshot().isPresent() && cannotStart(observed)
+        ? new TemplateResolver(resolver.spec(), resolver.snapshot(), /* resyncRequested= */ true)
+        : resolver;
+  }
+
+  /**
+   * A lost status also makes a cluster look as if it had never formed. Its servers must therefore
+   * be down because of a failure, and not only be restarting or hibernated.
+   */
+  private static boolean cannotStart(ObservedCluster observed) {
+    ClusterStatus status = observed.resource().status();
+    if (observed.resource().hasEverFormed()
+        || observed.pods().stream().anyMatch(ObservedPod::isServerReady)) {
+      return false;
+    }
+    boolean hasNoObjects =
+        observed.pods().isEmpty()
+            && observed.objects(ObjectKind.STATEFUL_SET).findAny().isEmpty()
+            && observed.objects(ObjectKind.PERSISTENT_VOLUME_CLAIM).findAny().isEmpty();
+    return hasNoObjects
+        || status.breaker().opening().isPresent()
+        || status.problems().stream().anyMatch(TemplateResolver::keepsPodDown);
+  }
+
+  private static boolean keepsPodDown(Problem problem) {
+    return problem.is(Category.POD)
+        || (problem.reason() == Reason.POD_PENDING && problem.severity() != Problem.Severity.INFO);
+  }
 
   /** Returns the name of the template that a spec references. */
   public static Optional<String> nameIn(JsonObject spec) {

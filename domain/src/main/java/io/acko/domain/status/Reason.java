@@ -349,7 +349,7 @@ public enum Reason implements ApiEnum {
       "PodNotCreated",
       Category.POD,
       "the API server rejects a pod or its PVC, for example because of a ResourceQuota, Pod Security, a webhook or a missing ServiceAccount",
-      "correct the spec or the namespace's quota or policy; the StatefulSet controller retries within 17 minutes"),
+      "remove the cause that the API server's answer in the message names; the StatefulSet controller retries within 17 minutes"),
   NO_IPV4_ADDRESS(
       "NoIPv4Address",
       Category.POD,

@@ -45,14 +45,14 @@ final class DataSafetyUpdateRules {
               CONFIG + "service.cluster-name",
               "cannot be changed to '{}' from '{}', because the rolling restart would split"
                   + " the cluster in two",
-              "revert the change, or create a new cluster with the new name",
+              "revert the change",
               UpdateRules.of(DataSafetyUpdateRules::renamed)),
           ValidationRule.error(
               "heartbeat-port-changed",
               CONFIG + "network.heartbeat.port",
               "cannot be changed to {} from {}, because the rolling restart would split the"
                   + " cluster in two",
-              "revert the change, or create a new cluster with the new port",
+              "revert the change",
               UpdateRules.of(
                   (before, after) ->
                       entry(before, after, List.of("network", "heartbeat"), "port"))),

@@ -50,7 +50,7 @@ final class UpdateRules {
               "pod-management-changed",
               "spec.podSpec.podManagementPolicy",
               "cannot be changed to '{}' from '{}', because it is immutable in a StatefulSet",
-              "revert the change, or create a new cluster",
+              "revert the change",
               of(UpdateRules::podManagement)));
 
   private UpdateRules() {}

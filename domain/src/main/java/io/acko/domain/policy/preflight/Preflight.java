@@ -138,11 +138,8 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
    */
   private static boolean isBroken(ObservedCluster observed, RackTopology topology) {
     ClusterResource resource = observed.resource();
-    boolean hasFormed =
-        resource.status().appliedSpec().isPresent()
-            || resource.status().operatorState().disruption().lastStable().isPresent();
     return observed.pods().stream().noneMatch(ObservedPod::isServerReady)
-        && (!hasFormed
+        && (!resource.hasEverFormed()
             || (observed.pods().stream().anyMatch(pod -> pod.problem().isPresent())
                 && topology.statefulSets().stream()
                     .noneMatch(

@@ -5,6 +5,7 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.RejectionAdvice;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Reason;
 import java.time.Instant;
@@ -86,40 +87,29 @@ public final class RemediationHints {
   public static String forReason(FailureReason reason) {
     return switch (reason) {
       case INVALID_SPEC -> "Correct the spec; the operator then retries immediately.";
-      case REJECTED_BY_API_SERVER ->
-          "Correct or revert the part of the spec that sets the rejected field.";
-      case OBJECT_INVALID ->
-          "Find out what sets the rejected field: a LimitRange, a mutating webhook, an admission policy or the spec. Correct it there.";
-      case CONFLICTING_OWNER ->
-          "Find out what manages the object in the message. If nothing uses that object, delete it.";
-      case FORBIDDEN ->
-          "Grant the RBAC permission that the message names; acko rbac prints the operator's roles.";
-      case UNAUTHORIZED -> "Check the operator's ServiceAccount token or kubeconfig.";
-      case QUOTA_EXCEEDED -> "Raise the namespace's ResourceQuota or request fewer resources.";
-      case QUOTA_REQUIRES_RESOURCES ->
-          "Set the requests or limits that the message names on those containers, or add a LimitRange that has defaults for them.";
-      case LIMIT_RANGE_VIOLATED ->
-          "Choose requests, limits and volume sizes that the namespace's LimitRange allows, or change the LimitRange.";
-      case POD_SECURITY_VIOLATED ->
-          "Change the pod settings that the message names, or ask for another Pod Security level in the namespace's label pod-security.kubernetes.io/enforce.";
-      case REFERENCE_NOT_FOUND ->
-          "Create the ServiceAccount, PriorityClass or RuntimeClass that the message names, or correct its name in the spec.";
-      case VOLUME_NOT_EXPANDABLE ->
-          "Set allowVolumeExpansion to true on the PVC's StorageClass if its driver can expand volumes, or revert the size in the spec.";
-      case SERVICE_RANGE_FULL ->
-          "Delete unused Services, or ask the Kubernetes administrator for a larger range of node ports or Service addresses.";
-      case REQUEST_TOO_LARGE ->
-          "Make the spec smaller, for example by moving long values into a ConfigMap.";
-      case UNRECOGNIZED_REJECTION ->
-          "Read the API server's answer in the message; the operator does not recognize its cause.";
-      case THROTTLED -> "The API server is throttling requests; check its load.";
-      case NOT_FOUND -> "Create the missing object.";
-      case WEBHOOK_DENIED ->
-          "Meet the requirement in the message, or ask the owner of that webhook or admission policy for an exception.";
-      case WEBHOOK_UNAVAILABLE -> "Restore the unavailable admission webhook.";
-      case API_SERVER_ERROR ->
-          "Read the API server's answer in the message. If it names no cause, read the API server's log.";
-      case TIMEOUT, UNREACHABLE -> "Check the health of the API server and the network path to it.";
+      case REJECTED_BY_API_SERVER,
+          OBJECT_INVALID,
+          CONFLICTING_OWNER,
+          FORBIDDEN,
+          UNAUTHORIZED,
+          QUOTA_EXCEEDED,
+          QUOTA_REQUIRES_RESOURCES,
+          LIMIT_RANGE_VIOLATED,
+          POD_SECURITY_VIOLATED,
+          REFERENCE_NOT_FOUND,
+          VOLUME_NOT_EXPANDABLE,
+          SERVICE_RANGE_FULL,
+          REQUEST_TOO_LARGE,
+          UNRECOGNIZED_REJECTION,
+          THROTTLED,
+          NOT_FOUND,
+          WEBHOOK_DENIED,
+          WEBHOOK_UNAVAILABLE,
+          API_SERVER_ERROR,
+          TIMEOUT,
+          UNREACHABLE,
+          IPV4_NOT_CONFIGURED ->
+          sentence(RejectionAdvice.of(reason).orElseThrow());
       case REJECTED_BY_AEROSPIKE,
           IMAGE_PULL_FAILED,
           OOM_KILLED,
@@ -128,7 +118,7 @@ public final class RemediationHints {
           POD_NOT_STARTED,
           POD_NOT_CREATED ->
           sentence(Reason.of(reason.text()).orElseThrow().action());
-      case NO_IPV4_ADDRESS, IPV4_NOT_CONFIGURED -> "Use an IPv4 or dual-stack Kubernetes cluster.";
+      case NO_IPV4_ADDRESS -> "Use an IPv4 or dual-stack Kubernetes cluster.";
       case AEROSPIKE_UNREACHABLE -> "Check the logs of the Aerospike pods.";
       case STORE_ACCESS_DENIED ->
           "Correct the credentials, the bucket's permissions or the ownership of the volume.";

@@ -1,5 +1,8 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.RejectionAdvice;
+import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.NodeOutage;
@@ -47,6 +50,13 @@ public final class PendingPods {
   public static final Duration NORMAL_WAIT = Duration.ofMinutes(1);
 
   private static final String ERROR = " failed error: ";
+
+  /** What this class and the StatefulSet controller put before the API server's answer. */
+  private static final Pattern BEFORE_ANSWER =
+      Pattern.compile("^StatefulSet \\S+ cannot create it: \\[?(failed to create PVC \\S+ )?");
+
+  private static final String CONTROLLER_RETRIES =
+      "the StatefulSet controller retries within 17 minutes";
 
   private final ObservedCluster observed;
   private final RackTopology topology;
@@ -346,11 +356,33 @@ public final class PendingPods {
             .isPresent();
     Problem.Severity severity = nameTaken ? Problem.Severity.WARNING : Problem.Severity.INFO;
     Optional<String> error = creationError(set, name);
-    if (error.isPresent() && !TEMPORARY.matcher(error.get()).find()) {
-      return Optional.of(problem(Reason.POD_NOT_CREATED, name, error.get()));
+    if (error.isPresent() && !isTemporary(error.get())) {
+      return Optional.of(rejected(name, error.get()));
     }
     return creationWait(set, name)
         .map(text -> problem(Reason.POD_PENDING, name, text).withSeverity(severity));
+  }
+
+  /** The author of a webhook can use the words of a temporary error too. */
+  private static boolean isTemporary(String error) {
+    return RejectionRules.recognize(answerIn(error)).isEmpty() && TEMPORARY.matcher(error).find();
+  }
+
+  /**
+   * The StatefulSet controller gets the same answers as the operator, so the same advice applies.
+   */
+  private static Problem rejected(String pod, String error) {
+    Problem problem = problem(Reason.POD_NOT_CREATED, pod, error);
+    return RejectionRules.recognize(answerIn(error))
+        // The operator's roles do not apply to the controller.
+        .filter(reason -> reason != FailureReason.FORBIDDEN)
+        .flatMap(RejectionAdvice::of)
+        .map(advice -> problem.withAction(advice + "; " + CONTROLLER_RETRIES))
+        .orElse(problem);
+  }
+
+  private static String answerIn(String error) {
+    return BEFORE_ANSWER.matcher(error).replaceFirst("");
   }
 
   private Optional<String> creationWait(RackStatefulSet set, String name) {

@@ -18,9 +18,11 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.ClusterStatus;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -112,9 +114,17 @@ public final class PermanentFailureOracle implements Oracle {
             + publish.status().breaker().state());
   }
 
-  /** A template resync may change the input. */
+  /** A template resync may change the input. A cluster that has never run needs no annotation. */
   private static boolean requestsResync(ClusterResource resource) {
-    return resource.annotations().containsKey(TemplateResolver.RESYNC);
+    Optional<TemplateSnapshot> stored = resource.status().templateSnapshot();
+    boolean hasOtherValues =
+        !resource
+            .template()
+            .snapshotToStore(stored)
+            .map(TemplateSnapshot::spec)
+            .equals(stored.map(TemplateSnapshot::spec));
+    return resource.annotations().containsKey(TemplateResolver.RESYNC)
+        || (hasOtherValues && !resource.hasEverFormed());
   }
 
   private static boolean isInvalid(ClusterResource resource) {

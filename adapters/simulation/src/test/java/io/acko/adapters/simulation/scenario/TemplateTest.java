@@ -81,6 +81,24 @@ class TemplateTest {
     assertThat(cluster.podUids()).as("F091: no restart of a brand-new cluster").isEqualTo(pods);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{aerospikeConfig: {service: {feature-key-file: /etc/features.conf}}}",
+        "{resources: {requests: {memory: 900Ti}}}"
+      })
+  void clusterThatNeverRanFollowsCorrectedTemplate(String mistake) {
+    create(SMALL, VALUES.overlaidBy(Doc.of(mistake)));
+    createCluster();
+    cluster.advance(Duration.ofMinutes(3));
+    assertThat(isComplete(3)).isFalse();
+
+    edit(SMALL, template -> template.with("spec", VALUES));
+    cluster.advance(Duration.ofMinutes(5));
+
+    assertThat(isComplete(3)).as(cluster.status().phaseReason()).isTrue();
+  }
+
   @Test
   void appliesTemplateChangeOnlyOnResync() {
     create(SMALL, VALUES);

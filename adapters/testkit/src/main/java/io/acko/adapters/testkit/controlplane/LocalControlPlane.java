@@ -4,6 +4,7 @@ import io.acko.adapters.testkit.cluster.RequiredPrograms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A control plane that runs its programs as child processes, from the PATH. */
@@ -19,9 +20,12 @@ final class LocalControlPlane implements ControlPlane {
   private final ApiProbe probe = new ApiProbe(kubeconfig);
   private final Processes processes = new Processes(files.folder());
   private final Thread shutdownHook = new Thread(this::remove, "control plane shutdown");
+  private final UnaryOperator<List<String>> apiServerFlags;
   private boolean closed;
 
-  private LocalControlPlane() {}
+  private LocalControlPlane(UnaryOperator<List<String>> apiServerFlags) {
+    this.apiServerFlags = apiServerFlags;
+  }
 
   /** Returns the required programs that are not on the PATH. */
   static List<String> missingPrograms() {
@@ -35,7 +39,11 @@ final class LocalControlPlane implements ControlPlane {
   }
 
   static LocalControlPlane start() {
-    LocalControlPlane controlPlane = new LocalControlPlane();
+    return start(UnaryOperator.identity());
+  }
+
+  static LocalControlPlane start(UnaryOperator<List<String>> apiServerFlags) {
+    LocalControlPlane controlPlane = new LocalControlPlane(apiServerFlags);
     try {
       controlPlane.startAll();
       return controlPlane;
@@ -94,7 +102,8 @@ final class LocalControlPlane implements ControlPlane {
   @Override
   public synchronized void startApiServer() {
     if (apiServer().isEmpty()) {
-      processes.start(program(API_SERVER), Flags.apiServer(files, port, etcdPort));
+      processes.start(
+          program(API_SERVER), apiServerFlags.apply(Flags.apiServer(files, port, etcdPort)));
       processes.awaitPort(API_SERVER, port);
       processes.await(API_SERVER, "/readyz", () -> probe.isThere("/readyz"));
     }
