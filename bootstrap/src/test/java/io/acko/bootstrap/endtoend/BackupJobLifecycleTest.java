@@ -152,8 +152,7 @@ class BackupJobLifecycleTest {
     BackupKey second = nextScheduledBackup(List.of(first));
     end(second, 0, report("BackedUp", NEW, 7));
     end(schedule, 1, "StoreAccessDenied Access denied");
-    until(() -> !rig.events("StoreAccessDenied").isEmpty());
-    force(schedule);
+    until(() -> !rig.events("AttemptFailed").isEmpty());
     end(schedule, 0, listed.formatted(2, "'" + OLD + "','" + NEW + "'"));
 
     assertThat(nextPod(schedule).getSpec().getInitContainers().getLast().getEnv())
@@ -178,7 +177,14 @@ class BackupJobLifecycleTest {
         "a failed bootstrap",
         _ -> rig.message(CLUSTER, "Bootstrapped").contains("The bucket does not exist"));
 
+    // The restore with the missing bucket keeps retrying until it is replaced.
+    String former = resource(restore).get().getMetadata().getUid();
     applyBootstrap(STORE, JOB);
+    until(
+        () -> {
+          var present = resource(restore).get();
+          return present != null && !present.getMetadata().getUid().equals(former);
+        });
     awaitStatus(restore, status -> status.attempts().activeJob().isPresent());
     applyBootstrap(STORE, JOB.replace("}}", "}, parallel: 2}"));
     awaitStatus(restore, status -> status.attempts().count() == 2);
