@@ -37,6 +37,12 @@ public final class ReconcileObservations implements OperatorListener {
    */
   private final Map<ClusterKey, List<ObservedPod>> polledPods = new TreeMap<>();
 
+  /**
+   * The pods as they were when they opened the breaker, by input and name. A repair can later
+   * replace such a pod with one that runs an earlier spec, which proves nothing about the input.
+   */
+  private final Map<String, ObservedPod> failedPods = new TreeMap<>();
+
   /** For a stored breaker, the result of its last trial if the status write did not succeed. */
   private final SortedMap<CircuitBreaker, CircuitBreaker> unsaved =
       new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
@@ -123,6 +129,10 @@ public final class ReconcileObservations implements OperatorListener {
         .status()
         .problem(Category.BREAKER_OPEN)
         .flatMap(problem -> view(resource.key()).flatMap(one -> one.pod(problem.subject())))
+        .map(
+            pod ->
+                failedPods.computeIfAbsent(
+                    resource.status().breaker().input() + "/" + pod.name(), _ -> pod))
         .filter(
             failed ->
                 pods.stream().anyMatch(pod -> pod.isServerReady() && hasSameRevision(pod, failed)))

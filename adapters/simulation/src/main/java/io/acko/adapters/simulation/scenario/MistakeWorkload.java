@@ -33,8 +33,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The user makes one {@link Mistake}, and later reverts or corrects it. There are no faults, and
- * the user never consents to a loss. Only an {@link IrreversibleEdit} may stay.
+ * The user makes one {@link Mistake}, and later reverts or corrects it. In some runs a {@link
+ * StatefulSetRemoval} comes in between. There are no other faults, and the user never consents to a
+ * loss. Only an {@link IrreversibleEdit} may stay.
  */
 final class MistakeWorkload {
   private static final Mistakes MISTAKES = new Mistakes();
@@ -80,6 +81,7 @@ final class MistakeWorkload {
   private final RandomStream random;
   private final ResourceFixtures fixtures;
   private final RevertOracle oracle;
+  private final StatefulSetRemoval removal;
   private final Mistake mistake;
   private final Moment moment;
   private final boolean hasWebhook;
@@ -93,24 +95,28 @@ final class MistakeWorkload {
   /** Whether a server has started or a PVC has grown since the mistake was made. */
   private boolean tookEffect;
 
-  private MistakeWorkload(SimulationEnvironment env, RevertOracle oracle) {
+  private MistakeWorkload(SimulationEnvironment env, OracleSet oracles) {
     this.env = env;
     this.engine = env.engine();
     this.scheduler = env.faultScheduler();
     this.random = engine.seed().stream("mistakes");
     this.fixtures = new ResourceFixtures(env);
-    this.oracle = oracle;
+    this.oracle = oracles.revert();
+    this.removal = new StatefulSetRemoval(env, oracles.checkRepairs(env));
     this.mistake =
         MISTAKES.named(
             scheduler.text(ACTOR, "edit", MISTAKES.draw(random).name(), "plain: spec.size = 4"));
-    Moment drawn = Moment.values()[random.nextInt(Moment.values().length)];
+    Moment drawn =
+        removal.isPlanned()
+            ? Moment.STABLE
+            : Moment.values()[random.nextInt(Moment.values().length)];
     this.moment = Moment.valueOf(scheduler.text(ACTOR, "moment", drawn.name(), "STABLE"));
-    this.hasWebhook = flag("webhook", 0.5);
+    this.hasWebhook = flag("webhook", removal.isPlanned() ? 0 : 0.5);
     this.intended = mistake.initialSpec().cluster();
   }
 
-  static void run(SimulationEnvironment env, HistoryLoad load, RevertOracle oracle) {
-    new MistakeWorkload(env, oracle).run(load);
+  static void run(SimulationEnvironment env, HistoryLoad load, OracleSet oracles) {
+    new MistakeWorkload(env, oracles).run(load);
   }
 
   private void run(HistoryLoad load) {
@@ -128,6 +134,9 @@ final class MistakeWorkload {
     if (moment == Moment.HIBERNATION && stored && flag("resumes with it", 0.7)) {
       pause("hibernated for", LONGEST_PAUSE);
       resume();
+    }
+    if (removal.isPlanned() && stored && hasOnlyPersistentData()) {
+      removal.runOnceEditIsHeldUp();
     }
     pause("lasts", stored ? LONGEST_MISTAKE : LONGEST_PAUSE);
     takeBack();
@@ -150,7 +159,8 @@ final class MistakeWorkload {
 
   private void chooseCluster() {
     boolean inMemory = namespaces().getFirst().map("storage-engine").has("type", "memory");
-    boolean onPvcs = !inMemory || flag("pvcs", 0.5) || moment == Moment.HIBERNATION;
+    boolean onPvcs =
+        !inMemory || flag("pvcs", 0.5) || moment == Moment.HIBERNATION || removal.isPlanned();
     if (inMemory && onPvcs) {
       moveToPvcs();
     }
@@ -184,6 +194,11 @@ final class MistakeWorkload {
 
   private List<JsonObject> namespaces() {
     return intended.objects("spec", "aerospikeConfig", "namespaces").toList();
+  }
+
+  private boolean hasOnlyPersistentData() {
+    return namespaces().stream().allMatch(one -> one.map("storage-engine").has("type", "device"))
+        && env.user().pods().stream().noneMatch(pod -> pod.pvcNames().isEmpty());
   }
 
   private void reachMoment() {

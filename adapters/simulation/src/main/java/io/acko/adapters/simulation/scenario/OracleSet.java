@@ -34,6 +34,7 @@ import io.acko.adapters.simulation.oracle.OwnershipOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
+import io.acko.adapters.simulation.oracle.RepairOracle;
 import io.acko.adapters.simulation.oracle.ResumeOracle;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
@@ -179,6 +180,11 @@ public final class OracleSet {
   /** Adds the oracle for a run in which every spec is valid. */
   OutsideCauseOracle checkOutsideCauses(SimulationEnvironment env) {
     return add(env, new OutsideCauseOracle(env.engine(), convergence, violations));
+  }
+
+  /** Adds the oracle for a StatefulSet that the user removes while an edit cannot be applied. */
+  RepairOracle checkRepairs(SimulationEnvironment env) {
+    return add(env, new RepairOracle(env.engine(), env.kubernetes().store(), violations));
   }
 
   void checkService(SimulationEnvironment env) {

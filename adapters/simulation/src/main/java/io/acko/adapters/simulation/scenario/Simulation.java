@@ -166,7 +166,7 @@ public final class Simulation implements OperatorListener {
       case ROUTINE -> RoutineWorkload.run(env, load, oracles);
       case SPEC_FUZZ -> SpecFuzzWorkload.run(env);
       case REVERTS -> RevertWorkload.run(env, load);
-      case MISTAKES -> MistakeWorkload.run(env, load, oracles.revert());
+      case MISTAKES -> MistakeWorkload.run(env, load, oracles);
       case POLICIES -> PolicyWorkload.run(env, load, oracles.checkOutsideCauses(env));
       case DELETES -> {
         oracles.checkMetadata(env);

@@ -3,7 +3,15 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +43,60 @@ class MistakeTest {
         Simulation.run(Scenario.of(Scenario.Profile.MISTAKES, 1).withChoices(choices));
 
     assertThat(outcome.violations()).as(outcome::text).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ENTERPRISE_SECTION, true", "CRASHING_IMAGE, false"})
+  void removedPodsReturnBeforeTheCorrection(String edit, String deletes) {
+    SimulationResult outcome = Simulation.run(withRemoval(edit, deletes));
+
+    assertThat(outcome.violations()).as(outcome::text).isEmpty();
+  }
+
+  @Test
+  void breakerStaysOpenWhenTheFailedPodIsRestored() {
+    SimulationResult outcome =
+        Simulation.run(
+            Scenario.of(Scenario.Profile.MISTAKES, 1)
+                .withChoices(
+                    ChoiceScript.NONE
+                        .setting(
+                            "mistake",
+                            "edit",
+                            "plain: spec.aerospikeConfig.network.admin.address = \"absent\"")
+                        .setting("mistake", "no preflight", "true")
+                        .setting("mistake", "lasts", "PT1M")
+                        .setting("removal", "planned", "true")));
+
+    assertThat(outcome.violations()).as(outcome::text).isEmpty();
+  }
+
+  @Test
+  void oracleDetectsAStatefulSetThatIsNotRestored() {
+    InjectedBug neverScalesUp =
+        new InjectedBug() {
+          @Override
+          public Optional<IoResponse> fakeResponse(IoRequest call) {
+            return call instanceof IoRequest.Write(var owner, WriteStep.Scale _)
+                    && owner.status().breaker().opening().isPresent()
+                ? Optional.of(new IoResponse.Executed(new StepOutcome.Unchanged()))
+                : Optional.empty();
+          }
+        };
+
+    SimulationResult outcome =
+        Simulation.run(withRemoval("ENTERPRISE_SECTION", "false").with(neverScalesUp));
+
+    assertThat(outcome.violations()).map(OracleViolation::oracle).contains("RepairOracle");
+  }
+
+  private static Scenario withRemoval(String edit, String deletes) {
+    return Scenario.of(Scenario.Profile.MISTAKES, 1)
+        .withChoices(
+            ChoiceScript.NONE
+                .setting("mistake", "edit", "two-namespaces: " + edit)
+                .setting("mistake", "lasts", "PT1M")
+                .setting("removal", "planned", "true")
+                .setting("removal", "deletes", deletes));
   }
 }

@@ -36,6 +36,7 @@ class PastFailuresTest {
     "a replacement that ran alone is deleted by force, chaos, 1300602",
     "the cluster did not become stable after a mistake, mistakes, 1301771",
     "the second namespace is created with a mistyped name, mistakes, 1404111",
+    "a repair replaces the pod that opened the breaker, mistakes, 187",
     "the StatefulSet of one rack is deleted, swarm, 1301946",
     "a replacement is cut off before it is ready, swarm, 1302106",
     "an isolated server gets a write after the others have rebalanced, short, 1302114",
