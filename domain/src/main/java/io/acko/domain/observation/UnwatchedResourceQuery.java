@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
@@ -22,6 +23,8 @@ import java.util.TreeSet;
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  * @param healthOf the Kubernetes nodes whose health is needed
  * @param scheduling present while a change of the scheduling constraints is not applied
+ * @param selectorsOf the kinds, PDB or Service, of which the selectors of all objects in the
+ *     Kubernetes namespace are needed
  */
 public record UnwatchedResourceQuery(
     SortedSet<ObjectRef> objects,
@@ -30,7 +33,8 @@ public record UnwatchedResourceQuery(
     List<Uid> eventsOf,
     boolean nodeAddresses,
     SortedSet<String> healthOf,
-    Optional<SchedulingQuery> scheduling) {
+    Optional<SchedulingQuery> scheduling,
+    Set<ObjectKind> selectorsOf) {
 
   /** Reads nothing. */
   public static final UnwatchedResourceQuery NOTHING =
@@ -47,6 +51,19 @@ public record UnwatchedResourceQuery(
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
     eventsOf = List.copyOf(eventsOf);
     healthOf = Collections.unmodifiableSortedSet(new TreeSet<>(healthOf));
+    selectorsOf = Collections.unmodifiableSortedSet(new TreeSet<>(selectorsOf));
+  }
+
+  /** Creates a query that needs no selectors. */
+  public UnwatchedResourceQuery(
+      SortedSet<ObjectRef> objects,
+      boolean listNodes,
+      SortedSet<String> volumes,
+      List<Uid> eventsOf,
+      boolean nodeAddresses,
+      SortedSet<String> healthOf,
+      Optional<SchedulingQuery> scheduling) {
+    this(objects, listNodes, volumes, eventsOf, nodeAddresses, healthOf, scheduling, Set.of());
   }
 
   /** Creates a query that does not concern a change of the scheduling constraints. */
@@ -141,6 +158,14 @@ public record UnwatchedResourceQuery(
     }
     resource.desiredAndAppliedSpecs().map(resource::monitoringObjects).forEach(refs::addAll);
     return refs;
+  }
+
+  /** Returns a query that also reads the selectors of all PDBs, or of all Services. */
+  public UnwatchedResourceQuery withSelectorsOf(ObjectKind kind) {
+    Set<ObjectKind> kinds = new TreeSet<>(selectorsOf);
+    kinds.add(kind);
+    return new UnwatchedResourceQuery(
+        objects, listNodes, volumes, eventsOf, nodeAddresses, healthOf, scheduling, kinds);
   }
 
   /** Returns whether there is nothing to read. */

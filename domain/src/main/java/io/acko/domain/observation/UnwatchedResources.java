@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
@@ -26,6 +27,8 @@ import java.util.TreeSet;
  *     volumeHosts}
  * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
  * @param scheduling empty if it was not requested
+ * @param selectors for each requested kind, its objects in the Kubernetes namespace that have a
+ *     selector, including those of the operator. The list can be half a minute old
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
@@ -35,7 +38,8 @@ public record UnwatchedResources(
     Reading<List<KubernetesNodeAddresses>> nodeAddresses,
     SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth,
     SortedMap<String, String> volumeHosts,
-    Optional<Reading<SchedulingFacts>> scheduling) {
+    Optional<Reading<SchedulingFacts>> scheduling,
+    Map<ObjectKind, Reading<List<PodSelector>>> selectors) {
 
   /** Nothing was read. */
   public static final UnwatchedResources NOT_QUERIED =
@@ -57,6 +61,29 @@ public record UnwatchedResources(
     events = Map.copyOf(events);
     nodeHealth = ImmutableSortedMap.copyOf(nodeHealth);
     volumeHosts = ImmutableSortedMap.copyOf(volumeHosts);
+    selectors = Map.copyOf(selectors);
+  }
+
+  /** Creates the answer to a query that needs no selectors. */
+  public UnwatchedResources(
+      SortedMap<ObjectRef, ObjectLookup> objects,
+      Reading<SortedSet<String>> schedulableNodes,
+      SortedMap<String, Reading<SortedSet<String>>> volumeNodes,
+      Map<Uid, List<ObservedEvent>> events,
+      Reading<List<KubernetesNodeAddresses>> nodeAddresses,
+      SortedMap<String, Reading<KubernetesNodeHealth>> nodeHealth,
+      SortedMap<String, String> volumeHosts,
+      Optional<Reading<SchedulingFacts>> scheduling) {
+    this(
+        objects,
+        schedulableNodes,
+        volumeNodes,
+        events,
+        nodeAddresses,
+        nodeHealth,
+        volumeHosts,
+        scheduling,
+        Map.of());
   }
 
   /** Creates the answer to a query that does not concern the scheduling constraints. */
@@ -82,5 +109,28 @@ public record UnwatchedResources(
   /** Returns the result of a lookup, which is unclear if there was none. */
   public ObjectLookup of(ObjectRef ref) {
     return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
+  }
+
+  /** Returns a copy that also has the selectors of all PDBs, or of all Services. */
+  public UnwatchedResources withSelectors(ObjectKind kind, Reading<List<PodSelector>> read) {
+    Map<ObjectKind, Reading<List<PodSelector>>> all = new TreeMap<>(selectors);
+    all.put(kind, read);
+    return new UnwatchedResources(
+        objects,
+        schedulableNodes,
+        volumeNodes,
+        events,
+        nodeAddresses,
+        nodeHealth,
+        volumeHosts,
+        scheduling,
+        all);
+  }
+
+  /** Returns the PDBs, or the Services, that select a pod with these labels. */
+  public Reading<List<PodSelector>> selecting(ObjectKind kind, Map<String, String> labels) {
+    return selectors
+        .getOrDefault(kind, new Reading.Unknown<>("not queried"))
+        .map(all -> all.stream().filter(one -> one.selects(labels)).toList());
   }
 }

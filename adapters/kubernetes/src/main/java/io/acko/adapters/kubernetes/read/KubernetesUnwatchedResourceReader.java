@@ -14,6 +14,7 @@ import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
+import io.acko.domain.observation.PodSelector;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
@@ -50,6 +51,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
 
   private final RestClient api;
   private final UncachedReader reader;
+  private final PodSelectorLists selectorLists;
 
   /** Limits memory use: one failed Kubernetes node makes many clusters list Nodes at once. */
   private final Semaphore listings = new Semaphore(2, true);
@@ -64,6 +66,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
   public KubernetesUnwatchedResourceReader(RestClient api, UncachedReader reader) {
     this.api = api;
     this.reader = reader;
+    this.selectorLists = new PodSelectorLists(reader::items, System::nanoTime);
   }
 
   @Override
@@ -94,6 +97,10 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
           .read(object, () -> events(cluster, object).known())
           .ifPresent(found -> events.put(object, found));
     }
+    Map<ObjectKind, Reading<List<PodSelector>>> selectors = new TreeMap<>();
+    query
+        .selectorsOf()
+        .forEach(kind -> selectors.put(kind, selectorLists.read(cluster.namespace(), kind)));
     return new UnwatchedResources(
         objects,
         nodes.map(KubernetesUnwatchedResourceReader::schedulable),
@@ -102,7 +109,8 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"),
         health,
         hosts,
-        query.scheduling().map(asked -> nodes.flatMap(all -> scheduling(cluster, asked, all))));
+        query.scheduling().map(asked -> nodes.flatMap(all -> scheduling(cluster, asked, all))),
+        selectors);
   }
 
   private Reading<SchedulingFacts> scheduling(

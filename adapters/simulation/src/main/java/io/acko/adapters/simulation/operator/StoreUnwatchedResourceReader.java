@@ -12,11 +12,13 @@ import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.PodSelector;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
@@ -48,6 +50,10 @@ public final class StoreUnwatchedResourceReader implements UnwatchedResourceRead
     query
         .healthOf()
         .forEach(node -> health.put(node, new Reading.Known<>(kubernetes.health(node))));
+    Map<ObjectKind, Reading<List<PodSelector>>> selectors = new TreeMap<>();
+    query
+        .selectorsOf()
+        .forEach(kind -> selectors.put(kind, new Reading.Known<>(selectors(cluster, kind))));
     return new UnwatchedResources(
         objects,
         query.listNodes()
@@ -61,7 +67,15 @@ public final class StoreUnwatchedResourceReader implements UnwatchedResourceRead
             : new Reading.Unknown<>("not requested"),
         health,
         Collections.emptySortedMap(),
-        query.scheduling().map(asked -> new Reading.Known<>(scheduling(asked))));
+        query.scheduling().map(asked -> new Reading.Known<>(scheduling(asked))),
+        selectors);
+  }
+
+  private List<PodSelector> selectors(ClusterKey cluster, ObjectKind kind) {
+    return kubernetes.store().list(kind.kind()).stream()
+        .filter(one -> one.key().namespace().equals(cluster.namespace()))
+        .flatMap(one -> PodSelector.read(kind, one.body()).stream())
+        .toList();
   }
 
   private SchedulingFacts scheduling(SchedulingQuery query) {

@@ -1,0 +1,52 @@
+package io.acko.adapters.kubernetes.read;
+
+import io.acko.adapters.kubernetes.client.ApiPath;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.PodSelector;
+import io.acko.domain.spec.ObjectKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Lists all PDBs or Services of a Kubernetes namespace, and keeps their selectors for a short time.
+ * The clusters of a namespace share one list, and so do the many reconciles of a rolling restart.
+ */
+final class PodSelectorLists {
+  /** Shorter than the time between two reconciles of an idle cluster, so each has a new list. */
+  static final Duration CACHE_TIME = Duration.ofSeconds(30);
+
+  private final Function<ApiPath, Reading<List<JsonObject>>> items;
+  private final LongSupplier nanoTime;
+  private final Map<ApiPath, Listed> lists = new ConcurrentHashMap<>();
+
+  private record Listed(List<PodSelector> selectors, long expiresAt) {}
+
+  PodSelectorLists(Function<ApiPath, Reading<List<JsonObject>>> items, LongSupplier nanoTime) {
+    this.items = items;
+    this.nanoTime = nanoTime;
+  }
+
+  Reading<List<PodSelector>> read(String namespace, ObjectKind kind) {
+    long now = nanoTime.getAsLong();
+    lists.values().removeIf(one -> now - one.expiresAt() >= 0);
+    // With this resource version, the API server answers from its memory and does not read etcd.
+    ApiPath path =
+        ApiPath.collection(namespace, kind.apiVersion(), kind.plural())
+            .with("resourceVersion", "0");
+    Listed cached = lists.get(path);
+    if (cached != null) {
+      return new Reading.Known<>(cached.selectors());
+    }
+    Reading<List<PodSelector>> read =
+        items
+            .apply(path)
+            .map(all -> all.stream().flatMap(one -> PodSelector.read(kind, one).stream()).toList());
+    read.known().ifPresent(found -> lists.put(path, new Listed(found, now + CACHE_TIME.toNanos())));
+    return read;
+  }
+}

@@ -1,0 +1,45 @@
+package io.acko.adapters.kubernetes.read;
+
+import static io.acko.domain.spec.ObjectKind.POD_DISRUPTION_BUDGET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PodSelectorListsTest {
+  private final List<String> requests = new ArrayList<>();
+  private Reading<List<JsonObject>> answer = new Reading.Known<>(List.of());
+  private long now;
+  private final PodSelectorLists lists =
+      new PodSelectorLists(
+          path -> {
+            requests.add(path.text());
+            return answer;
+          },
+          () -> now);
+
+  @Test
+  void listsEachNamespaceOncePerCacheTime() {
+    lists.read("shop", POD_DISRUPTION_BUDGET);
+    lists.read("shop", POD_DISRUPTION_BUDGET);
+    assertThat(requests)
+        .containsExactly("/apis/policy/v1/namespaces/shop/poddisruptionbudgets?resourceVersion=0");
+
+    lists.read("bank", POD_DISRUPTION_BUDGET);
+    now += PodSelectorLists.CACHE_TIME.toNanos();
+    lists.read("shop", POD_DISRUPTION_BUDGET);
+    assertThat(requests).hasSize(3);
+  }
+
+  @Test
+  void repeatsAFailedList() {
+    answer = new Reading.Unknown<>("timeout");
+    assertThat(lists.read("shop", POD_DISRUPTION_BUDGET).known()).isEmpty();
+
+    answer = new Reading.Known<>(List.of());
+    assertThat(lists.read("shop", POD_DISRUPTION_BUDGET).known()).isPresent();
+  }
+}
