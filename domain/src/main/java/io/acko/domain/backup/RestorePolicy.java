@@ -11,6 +11,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
@@ -106,6 +107,12 @@ final class RestorePolicy {
   }
 
   private BackupPlan next(ObservedCluster cluster) {
+    // The cluster deletes such a restore, but not while it is paused or its spec is blocked.
+    if (BootstrapState.isCancelled(cluster.resource(), restore)) {
+      return report(
+          job.waitingForCluster(
+              "its bootstrap was skipped or removed, so this restore makes no further attempt and can be deleted"));
+    }
     Optional<Source> source = source(restore, observed);
     if (source.isEmpty()) {
       return report(waitingForSource());

@@ -49,7 +49,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
     if (restore.filter(one -> one.status().phase() == BackupPhase.COMPLETED).isPresent()) {
       return completed(restore.get().status(), settings);
     }
-    if (cluster.uid().text().equals(cluster.annotations().get(SKIP))) {
+    if (isSkipped(cluster)) {
       return ended("BootstrapSkipped", "The annotation " + SKIP + " has ended the bootstrap");
     }
     if (StatusBackup.hasBootstrapEnded(observed)
@@ -57,6 +57,20 @@ public record BootstrapState(Stage stage, String reason, String message) {
       return EXISTING;
     }
     return unfinished(observed, restore, settings);
+  }
+
+  /**
+   * Returns whether a restore is the cluster's bootstrap, and the user has skipped or removed it.
+   */
+  public static boolean isCancelled(ClusterResource cluster, BackupResource.Restore restore) {
+    String owner = restore.metadata().labels().get(ObjectNames.CLUSTER_UID_LABEL);
+    return cluster.uid().text().equals(owner)
+        && restore.metadata().name().equals(cluster.names().bootstrapRestore().name())
+        && (isSkipped(cluster) || cluster.spec().bootstrap().isEmpty());
+  }
+
+  private static boolean isSkipped(ClusterResource cluster) {
+    return cluster.uid().text().equals(cluster.annotations().get(SKIP));
   }
 
   /** Returns whether the cluster may lack the data of its bootstrap, by its stored status alone. */

@@ -104,6 +104,24 @@ class ClusterBackupScenarioTest {
   }
 
   @Test
+  void skippedBootstrapWritesNothingWhileTheClusterIsPaused() {
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_UNAVAILABLE));
+    recreateWithBootstrap();
+    cluster.advance(Duration.ofMinutes(4));
+    fixture.patch(
+        CLUSTER,
+        "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"spec\":{\"paused\":true}}"
+            .formatted(
+                BootstrapState.SKIP, cluster.env().user().cluster().orElseThrow().uid().text()));
+
+    fixture.store.setOutage(Optional.empty());
+    cluster.advance(Duration.ofMinutes(10));
+
+    assertThat(fixture.read("key-7")).isEmpty();
+    assertThat(fixture.ready(RESTORE)).contains("its bootstrap was skipped or removed");
+  }
+
+  @Test
   void restartWaitsForTheRunningBackup() {
     cluster = BackupFixture.newCluster();
     fixture = BackupFixture.withRecords(cluster, UnaryOperator.identity());
