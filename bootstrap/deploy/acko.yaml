@@ -80,7 +80,8 @@ rules:
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
   # Deletes crashed or lost pods, and annotates pods after a dynamic configuration change or when
-  # their volumes are ready. Creates and deletes preflight pods.
+  # their volumes are ready. Creates and deletes preflight pods, and checks in a dry run that a
+  # pod could be created again.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, create, patch, delete]

@@ -645,7 +645,8 @@ spec:
                     type: "integer"
                   initialBackoff:
                     description: "Retry delay after the first transient failure, for\
-                      \ example 1s. It doubles after each further failure."
+                      \ example 1s. It doubles after each further failure. A value\
+                      \ below 1s is raised to that."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
@@ -653,21 +654,23 @@ spec:
                   maxBackoff:
                     description: "Maximum retry delay, for example 5m. It is also\
                       \ the interval between trial reconciles after transient failures\
-                      \ have opened the circuit breaker."
+                      \ have opened the circuit breaker. A value below 30s is raised\
+                      \ to that."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
                     type: "string"
                   maxOpenDuration:
                     description: "Maximum time between trial reconciles after a permanent\
-                      \ failure, for example 4h."
+                      \ failure, for example 4h. A value below 30s is raised to that."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
                     type: "string"
                   openDuration:
                     description: "Time between a permanent failure and the first trial\
-                      \ reconcile, for example 30m. It doubles after each failed trial."
+                      \ reconcile, for example 30m. It doubles after each failed trial.\
+                      \ A value below 30s is raised to that."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
@@ -805,8 +808,10 @@ spec:
                   preflight:
                     description: "Test a new image, static configuration or container\
                       \ in a short-lived pod with scratch storage before any pod is\
-                      \ restarted. If false, a bad change stops the rolling restart\
-                      \ after its first pod. Defaults to true."
+                      \ restarted, and restart a pod only if its replacement would\
+                      \ be admitted and could be scheduled. If false, a bad change,\
+                      \ a quota or a policy stops the rolling restart after it has\
+                      \ cost one pod. Defaults to true."
                     type: "boolean"
                   replaceLostPodsAfter:
                     description: "Replace a pod once its Kubernetes node has been\
@@ -5773,7 +5778,9 @@ spec:
               templateRef:
                 description: "AerospikeClusterTemplate that supplies the values of\
                   \ unset fields. The template is copied to status.templateSnapshot\
-                  \ once; the acko.io/resync-template annotation copies it again."
+                  \ once; the acko.io/resync-template annotation copies it again.\
+                  \ A cluster that has never run and cannot start follows a corrected\
+                  \ template by itself."
                 properties:
                   name:
                     description: "Name of the AerospikeClusterTemplate. Changing it\

@@ -62,7 +62,8 @@ class ReconcileOrderTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
             case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
             case IoRequest.Write _, IoRequest.SendCommands _ -> new IoResponse.Executed(DONE);
-            case IoRequest.ReadConfig _ -> throw new IllegalStateException();
+            case IoRequest.ReadConfig _, IoRequest.CheckSuccessors _ ->
+                throw new IllegalStateException();
           };
         };
     new ReconcileRun(KEY, reconciliation, ReconcileMemory.EMPTY, io, () -> NOON).run();

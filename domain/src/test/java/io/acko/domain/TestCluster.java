@@ -21,6 +21,7 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.observation.UnwatchedResources;
@@ -662,8 +663,19 @@ public final class TestCluster {
 
   /** Sets the schedulable Kubernetes nodes and the nodes that can access each volume. */
   public TestCluster withKubernetesNodes(Set<String> open, Map<String, Set<String>> reach) {
+    return withKubernetesNodes(open, Set.of(), reach);
+  }
+
+  /** Like the other method, with a taint on some of the nodes. */
+  public TestCluster withKubernetesNodes(
+      Set<String> open, Set<String> tainted, Map<String, Set<String>> reach) {
     TreeMap<String, Reading<SortedSet<String>>> reached = new TreeMap<>();
     reach.forEach((volume, from) -> reached.put(volume, new Reading.Known<>(new TreeSet<>(from))));
+    List<JsonObject> nodes =
+        new TreeSet<>(open).stream().map(name -> emptyNode(name, tainted.contains(name))).toList();
+    Map<String, List<JsonObject>> inspected = new TreeMap<>();
+    open.forEach(node -> inspected.put(node, List.of()));
+    SchedulingFacts facts = new SchedulingFacts(nodes, Map.of(), inspected, Set.of(), List.of());
     return withUnwatched(
         new UnwatchedResources(
             new TreeMap<>(),
@@ -672,7 +684,22 @@ public final class TestCluster {
             Map.of(),
             new Reading.Unknown<>("not queried"),
             new TreeMap<>(),
-            new TreeMap<>()));
+            new TreeMap<>(),
+            Optional.of(new Reading.Known<>(facts))));
+  }
+
+  private static JsonObject emptyNode(String name, boolean tainted) {
+    JsonObject taints =
+        tainted ? Doc.of("{taints: [{key: control-plane, effect: NoSchedule}]}") : JsonObject.EMPTY;
+    return JsonObject.of("spec", taints)
+        .with(
+            "metadata",
+            JsonObject.of("name", name).with("labels", JsonObject.of(Rack.HOSTNAME_LABEL, name)))
+        .with(
+            "status",
+            JsonObject.of(
+                "allocatable",
+                JsonObject.ofTexts(Map.of("pods", "110", "cpu", "64", "memory", "1Ti"))));
   }
 
   public TestCluster withUnobservedStatefulSets() {

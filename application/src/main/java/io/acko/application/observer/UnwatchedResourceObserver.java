@@ -6,6 +6,7 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.policy.preflight.SchedulingCheck;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.topology.PendingPods;
 
@@ -27,7 +28,9 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
   private ObservedCluster enriched(ObservedCluster cluster) {
     UnwatchedResourceQuery query =
         SchedulingCheck.addTo(
-            new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster)), cluster);
+            SuccessorCheck.addTo(
+                new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster)), cluster),
+            cluster);
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

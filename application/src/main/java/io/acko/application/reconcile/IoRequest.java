@@ -4,6 +4,7 @@ import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTy
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ResourceVersion;
@@ -34,7 +35,7 @@ public sealed interface IoRequest {
       case Observe _ -> CallType.OBSERVE;
       case ReadNodes _ -> CallType.READ_NODES;
       case ReadConfig _ -> CallType.READ_CONFIG;
-      case DryRunApply _ -> CallType.DRY_RUN;
+      case DryRunApply _, CheckSuccessors _ -> CallType.DRY_RUN;
       case VerifyVersions _ -> CallType.VERIFY_VERSIONS;
       case Write _, SendCommands _ -> CallType.STEP;
       case RecordEvent _ -> CallType.RECORD_EVENT;
@@ -53,6 +54,9 @@ public sealed interface IoRequest {
 
   /** Runs a server-side dry run. The response is {@link IoResponse.DryRunCompleted}. */
   record DryRunApply(ClusterResource owner, List<WriteStep.Apply> steps) implements IoRequest {}
+
+  /** Asks whether pods could start again. The response is {@link IoResponse.SuccessorsChecked}. */
+  record CheckSuccessors(SuccessorQuery query) implements IoRequest {}
 
   /** Reads resource versions without a cache. The response is {@link IoResponse.VersionsRead}. */
   record VerifyVersions(ObservedResourceVersions seen) implements IoRequest {}

@@ -7,6 +7,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedRuntimeConfig;
+import io.acko.domain.observation.SuccessorFacts;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
@@ -25,6 +26,8 @@ public sealed interface IoResponse {
 
   /** Why the dry run rejected an object. */
   record Rejection(ObjectRef object, Failure failure) {}
+
+  record SuccessorsChecked(SuccessorFacts facts) implements IoResponse {}
 
   record VersionsRead(Result result) implements IoResponse {}
 

@@ -16,6 +16,7 @@ import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.observation.ServiceState;
+import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.PlannedStep;
@@ -198,6 +199,13 @@ public final class ReconcileRun {
     }
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision)) {
       return discard(decision, "the Aerospike nodes responded too slowly");
+    }
+    Optional<SuccessorQuery> successors = planner.successorQuery(decision);
+    if (successors.isPresent()) {
+      // The answer can take seconds, so the Aerospike nodes are read again afterwards.
+      IoRequest check = new IoRequest.CheckSuccessors(successors.get());
+      return observe(
+          cluster.withSuccessors(call(check, IoResponse.SuccessorsChecked.class).facts()));
     }
     List<IoResponse.Rejection> rejections = dryRun(decision);
     Optional<String> noQuota = DryRun.preflightQuotaRejection(rejections);

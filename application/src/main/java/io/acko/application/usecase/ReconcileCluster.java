@@ -5,6 +5,7 @@ import io.acko.application.port.kubernetes.EventRecorder;
 import io.acko.application.port.kubernetes.LiveVersionReader;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.application.port.kubernetes.StatusWriter;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
@@ -20,6 +21,9 @@ import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.SuccessorFacts;
+import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -29,6 +33,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
@@ -36,6 +42,7 @@ public final class ReconcileCluster {
 
   private final ReconcilePlanner planner;
   private final ClusterObserver observer;
+  private final UnwatchedResourceReader unwatchedReader;
   private final LiveVersionReader versionReader;
   private final AerospikeInfoReader infoReader;
   private final AerospikeCommander commander;
@@ -48,6 +55,7 @@ public final class ReconcileCluster {
   public ReconcileCluster(
       ReconcilePlanner planner,
       ClusterObserver observer,
+      UnwatchedResourceReader unwatchedReader,
       LiveVersionReader versionReader,
       AerospikeInfoReader infoReader,
       AerospikeCommander commander,
@@ -58,6 +66,7 @@ public final class ReconcileCluster {
       TimeSource time) {
     this.planner = planner;
     this.observer = observer;
+    this.unwatchedReader = unwatchedReader;
     this.versionReader = versionReader;
     this.infoReader = infoReader;
     this.commander = commander;
@@ -89,6 +98,8 @@ public final class ReconcileCluster {
 
       case IoRequest.DryRunApply(var owner, var steps) ->
           new IoResponse.DryRunCompleted(rejections(owner, steps));
+      case IoRequest.CheckSuccessors(var query) ->
+          new IoResponse.SuccessorsChecked(checkSuccessors(key, query));
       case IoRequest.VerifyVersions(var seen) ->
           new IoResponse.VersionsRead(versionReader.read(key, seen));
       case IoRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));
@@ -118,6 +129,12 @@ public final class ReconcileCluster {
           .ifPresent(failure -> rejections.add(new IoResponse.Rejection(step.target(), failure)));
     }
     return rejections;
+  }
+
+  private SuccessorFacts checkSuccessors(ClusterKey key, SuccessorQuery query) {
+    SortedMap<String, PodAdmission> admissions = new TreeMap<>();
+    query.successors().forEach((name, pod) -> admissions.put(name, writer.dryRunPod(key, pod)));
+    return new SuccessorFacts(admissions, unwatchedReader.read(key, query.placement()));
   }
 
   /** Skips the write if this replica may have lost the Lease. */

@@ -17,6 +17,7 @@ import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
@@ -141,6 +142,7 @@ class ReconcileLoopLifecycleTest implements ReconcileExecutor, ReconcileListener
         new ReconcileCluster(
             new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
             key -> observer.observe(key),
+            (_, _) -> UnwatchedResources.NOT_QUERIED,
             (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
             (_, _) -> new TreeMap<>(),
             new FakeCommander(),

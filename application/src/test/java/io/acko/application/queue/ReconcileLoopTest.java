@@ -16,6 +16,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
@@ -187,6 +188,7 @@ class ReconcileLoopTest {
         _ ->
             new ReadResult.Found<>(
                 Clusters.withPods(Clusters.bare(Clusters.resource(spec())), pods, pods)),
+        (_, _) -> UnwatchedResources.NOT_QUERIED,
         (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.NONE),
         (_, _) -> responses,
         new FakeCommander(),

@@ -9,10 +9,14 @@ import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +45,11 @@ class DeposedLeaderTest {
 
   private record Idle() implements ResourceWriter {
     @Override
+    public PodAdmission dryRunPod(ClusterKey cluster, JsonObject pod) {
+      return new PodAdmission.Admitted();
+    }
+
+    @Override
     public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
       return new StepOutcome.Unchanged();
     }
@@ -55,6 +64,7 @@ class DeposedLeaderTest {
     return new ReconcileCluster(
         new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.NotFound<>(),
+        (_, _) -> UnwatchedResources.NOT_QUERIED,
         (_, _) -> {
           throw new AssertionError("not asked for");
         },

@@ -9,12 +9,16 @@ import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
+import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -52,6 +56,7 @@ class DryRunTimeoutTest {
     return new ReconcileCluster(
         new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT),
         _ -> new ReadResult.Found<>(cluster),
+        (_, _) -> UnwatchedResources.NOT_QUERIED,
         (_, _) -> new LiveVersionReader.Read(ObservedResourceVersions.of(cluster)),
         (_, _) -> new TreeMap<>(),
         new FakeCommander(),
@@ -64,6 +69,11 @@ class DryRunTimeoutTest {
 
   private ResourceWriter slowly() {
     return new ResourceWriter() {
+      @Override
+      public PodAdmission dryRunPod(ClusterKey cluster, JsonObject pod) {
+        return new PodAdmission.Admitted();
+      }
+
       @Override
       public StepOutcome write(ClusterResource owner, WriteStep.ApiWrite step) {
         return new StepOutcome.Unchanged();

@@ -166,9 +166,11 @@ class ReconcileRunTest {
         .containsExactly(
             IoRequest.Observe.class,
             IoRequest.ReadNodes.class,
+            IoRequest.CheckSuccessors.class,
+            IoRequest.ReadNodes.class,
             IoRequest.VerifyVersions.class,
             IoRequest.UpdateStatus.class);
-    assertThat(((IoRequest.UpdateStatus) asked.get(3)).status())
+    assertThat(((IoRequest.UpdateStatus) asked.getLast()).status())
         .isEqualTo(restarting.resource().status());
 
     run(restarting, _ -> new StepOutcome.Done(new ResourceVersion("200")));
@@ -542,6 +544,7 @@ class ReconcileRunTest {
             case IoRequest.ReadConfig _ -> throw new IllegalStateException();
             case IoRequest.VerifyVersions _ ->
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
+            case IoRequest.CheckSuccessors(var query) -> AdmittedSuccessors.of(query);
             case IoRequest.DryRunApply(var _, var steps) ->
                 new IoResponse.DryRunCompleted(steps.stream().flatMap(this::rejection).toList());
             case IoRequest.Write(var _, WriteStep step) ->

@@ -301,7 +301,8 @@ class StaleCacheGuardTest {
     answering = Duration.ofSeconds(4);
     world.withSpec(TestCluster.changed(world.spec()));
     ObservedCluster view = world.observed();
-    Instant answered = world.now().plus(answering);
+    // The nodes are read before and after the check of the successor.
+    Instant answered = world.now().plus(answering.multipliedBy(2));
     reconcileRun(view);
 
     assertThat(asked)
@@ -360,6 +361,7 @@ class StaleCacheGuardTest {
     return switch (call) {
       case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
       case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(view.aerospike().nodes());
+      case IoRequest.CheckSuccessors(var query) -> AdmittedSuccessors.of(query);
       case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
       case IoRequest.VerifyVersions _ -> new IoResponse.VersionsRead(latest.apply(view));
       case IoRequest.Write _, IoRequest.SendCommands _, IoRequest.UpdateStatus _ ->

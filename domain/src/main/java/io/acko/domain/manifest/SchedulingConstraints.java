@@ -83,6 +83,20 @@ public record SchedulingConstraints(
         "nodeSelectorTerms", JsonArray.of(JsonObject.of("matchExpressions", JsonArray.of(labels))));
   }
 
+  /** Returns a copy that also has these tolerations. */
+  public SchedulingConstraints withMoreTolerations(List<JsonObject> more) {
+    return new SchedulingConstraints(
+        nodeSelector,
+        nodeAffinity,
+        podAffinity,
+        podAntiAffinity,
+        Stream.concat(tolerations.stream(), more.stream()).toList(),
+        spread,
+        priorityClass,
+        requests,
+        limits);
+  }
+
   /** Returns the requested amount of a resource. */
   public BigDecimal request(String resource) {
     return requests.getOrDefault(resource, BigDecimal.ZERO);
@@ -92,7 +106,7 @@ public record SchedulingConstraints(
   public BigDecimal quotaUsage(String entry) {
     return entry.startsWith("limits.")
         ? limits.getOrDefault(entry.substring("limits.".length()), BigDecimal.ZERO)
-        : request(entry.replaceFirst("^requests\\.", ""));
+        : request(entry.replaceFirst("^(requests\\.|count/)", ""));
   }
 
   /** Returns whether no taint of a Node object keeps the pod away. */

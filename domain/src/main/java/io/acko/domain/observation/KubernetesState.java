@@ -28,6 +28,7 @@ import java.util.function.Consumer;
  * @param backups the backups, restores and schedules that name the cluster
  * @param operatorNamespace where the operator runs; unknown to the CLI
  * @param evictedPods the members whose eviction the watch has shown; their pods may be gone
+ * @param successors present only in a reconcile that is about to restart running pods
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -40,7 +41,8 @@ public record KubernetesState(
     boolean openShift,
     List<BackupResource> backups,
     Optional<String> operatorNamespace,
-    Set<Uid> evictedPods) {
+    Set<Uid> evictedPods,
+    Optional<SuccessorFacts> successors) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -100,6 +102,10 @@ public record KubernetesState(
     return with(copy -> copy.evictedPods = Set.copyOf(uids));
   }
 
+  KubernetesState withSuccessors(SuccessorFacts facts) {
+    return with(copy -> copy.successors = Optional.of(facts));
+  }
+
   private KubernetesState with(Consumer<Builder> change) {
     Builder copy = new Builder();
     change.accept(copy);
@@ -118,6 +124,7 @@ public record KubernetesState(
     private List<BackupResource> backups = backups();
     private Optional<String> operatorNamespace = operatorNamespace();
     private Set<Uid> evictedPods = evictedPods();
+    private Optional<SuccessorFacts> successors = successors();
 
     KubernetesState build() {
       return new KubernetesState(
@@ -131,7 +138,8 @@ public record KubernetesState(
           openShift,
           backups,
           operatorNamespace,
-          evictedPods);
+          evictedPods,
+          successors);
     }
   }
 }

@@ -37,7 +37,8 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
     }
     SortedMap<String, KubernetesNodeHealth> byPvc = new TreeMap<>();
     Map<String, String> hosts = observed.unwatched().volumeHosts();
-    ReschedulingEstimator.volumes(observed, pod.name())
+    observed
+        .volumesOf(pod.name())
         .forEach(
             (pvc, volume) ->
                 Optional.ofNullable(hosts.get(volume))

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Everything that one reconcile has observed of a cluster. */
@@ -41,7 +42,8 @@ public record ObservedCluster(
             /* openShift= */ false,
             /* backups= */ List.of(),
             /* operatorNamespace= */ Optional.empty(),
-            /* evictedPods= */ Set.of()),
+            /* evictedPods= */ Set.of(),
+            /* successors= */ Optional.empty()),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -268,5 +270,24 @@ public record ObservedCluster(
     return present
         .map(pod -> pod.readiness().evicted())
         .orElseGet(() -> kubernetes.evictedPods().contains(uid));
+  }
+
+  /** Adds the answer to the question whether the pods that are about to stop could start again. */
+  public ObservedCluster withSuccessors(SuccessorFacts facts) {
+    return with(kubernetes.withSuccessors(facts));
+  }
+
+  /** Returns the PersistentVolume names of a pod by PVC name. */
+  public SortedMap<String, String> volumesOf(String pod) {
+    TreeMap<String, String> volumes = new TreeMap<>();
+    objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
+        .forEach(
+            pvc ->
+                pvc.body()
+                    .map("spec")
+                    .nonEmptyText("volumeName")
+                    .ifPresent(name -> volumes.put(pvc.ref().name(), name)));
+    return volumes;
   }
 }

@@ -1,14 +1,14 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.json.JsonObject;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What must be read to judge a change of the pods' scheduling constraints.
+ * What must be read to decide whether pods could be scheduled.
  *
  * @param selectors node selectors, each with {@code nodeSelectorTerms}
  * @param currentNodes the Kubernetes nodes on which the database pods run
@@ -18,12 +18,28 @@ public record SchedulingQuery(
   /** Each costs one request. */
   private static final int MAX_OTHER_NODES = 16;
 
-  /** Returns the nodes whose pods are listed: the current ones, and the best matching others. */
+  /** Returns the query that asks for everything in both. */
+  public SchedulingQuery and(SchedulingQuery other) {
+    return new SchedulingQuery(
+        union(selectors, other.selectors),
+        union(currentNodes, other.currentNodes),
+        union(priorityClasses, other.priorityClasses));
+  }
+
+  private static <T> List<T> union(List<T> one, List<T> other) {
+    return Stream.concat(one.stream(), other.stream()).distinct().toList();
+  }
+
+  /**
+   * Returns the nodes whose pods are listed: the current ones, and the best matching others.
+   *
+   * @param allowed for each selector and each volume, the nodes that it allows
+   */
   public List<String> nodesToInspect(
-      Set<String> schedulable, Map<JsonObject, Set<String>> matching) {
+      Set<String> schedulable, Collection<? extends Set<String>> allowed) {
     Comparator<String> byMismatches =
         Comparator.comparingLong(
-            node -> matching.values().stream().filter(nodes -> !nodes.contains(node)).count());
+            node -> allowed.stream().filter(nodes -> !nodes.contains(node)).count());
     Stream<String> others =
         schedulable.stream()
             .filter(node -> !currentNodes.contains(node))

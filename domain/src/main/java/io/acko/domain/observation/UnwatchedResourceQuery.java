@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * @param eventsOf the objects whose Events are needed
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  * @param healthOf the Kubernetes nodes whose health is needed
- * @param scheduling present while a change of the scheduling constraints is not applied
+ * @param scheduling present if it must be known whether a pod could be scheduled
  * @param selectorsOf the kinds, PDB or Service, of which the selectors of all objects in the
  *     Kubernetes namespace are needed
  */
@@ -79,8 +79,8 @@ public record UnwatchedResourceQuery(
 
   /**
    * Returns the query for a cluster: its desired or last applied Prometheus objects, the node
-   * addresses that its pods may advertise, and the scheduling options of pods that are on blocked
-   * nodes or may have lost a local volume. The nodes of unready pods are read in every mode.
+   * addresses that its pods may advertise, and the scheduling options of pods that may have lost a
+   * local volume. The nodes of unready pods are read in every mode.
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
@@ -89,7 +89,7 @@ public record UnwatchedResourceQuery(
     for (ObservedPod pod : cluster.pods()) {
       pod.nodeName().filter(_ -> NodeOutage.mayAffect(pod)).ifPresent(nodes::add);
       if (pod.awaitsNode() && pod.problem().isPresent()) {
-        volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values());
+        volumes.addAll(cluster.volumesOf(pod.name()).values());
       }
     }
     if (resource.deleting() || resource.spec().paused()) {
@@ -102,14 +102,8 @@ public record UnwatchedResourceQuery(
           nodes);
     }
     List<ObservedPod> moving =
-        cluster.pods().stream()
-            .filter(
-                pod ->
-                    pod.isOnAnyNodeOf(resource.spec().blockedNodes())
-                        || mayHaveLostVolume(resource, pod))
-            .toList();
-    moving.forEach(
-        pod -> volumes.addAll(ReschedulingEstimator.volumes(cluster, pod.name()).values()));
+        cluster.pods().stream().filter(pod -> mayHaveLostVolume(resource, pod)).toList();
+    moving.forEach(pod -> volumes.addAll(cluster.volumesOf(pod.name()).values()));
     // A hibernated cluster resumes with the addresses of the applied spec.
     boolean nodeAddresses =
         resource.desiredAndAppliedSpecs().anyMatch(UnwatchedResourceQuery::advertisesNodeAddress);

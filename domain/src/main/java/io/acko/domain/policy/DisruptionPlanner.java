@@ -11,6 +11,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
@@ -43,6 +44,8 @@ import java.util.Set;
  * after a node has stopped. The record is kept in the status so that a new leader knows which pods
  * the previous one may have deleted.
  *
+ * <p>In both phases, a restart also needs the answer of {@link SuccessorCheck}.
+ *
  * <p>A recorded disruption that is no longer requested, or no longer safe, is cancelled and then
  * fenced (ADR 0047), so that a delayed write cannot carry it out.
  */
@@ -63,7 +66,14 @@ public final class DisruptionPlanner {
       DisruptionRequest request,
       String description,
       List<WriteStep> steps) {
-    return switch (DisruptionCheckResult.of(context.safety(), request, context.delays())) {
+    DisruptionCheckResult result =
+        DisruptionCheckResult.of(context.safety(), request, context.delays());
+    Optional<WaitReason> noSuccessor =
+        SuccessorCheck.obstacle(context.observed(), request, description);
+    if (noSuccessor.isPresent() && !(result instanceof DisruptionCheckResult.Denied)) {
+      return new PolicyResult.Wait(noSuccessor.get());
+    }
+    return switch (result) {
       case DisruptionCheckResult.Granted _ -> start(context, request, steps);
       case DisruptionCheckResult.AwaitingConfirmation(
               PersistedOperatorState recorded,

@@ -13,6 +13,7 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -23,6 +24,7 @@ import io.acko.domain.plan.WriteRetry;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.reconcile.ReconcilePipeline.Mode;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
@@ -133,6 +135,14 @@ public final class ReconcilePlanner {
             .<ReconcileMode>map(ReconcileMode.Invalid::new)
             .orElseGet(() -> new ReconcileMode.Active(results.waits()));
     return decision(context, inEffect, mode, results, permit.transition());
+  }
+
+  /**
+   * Returns what must be asked before the decision may be carried out. If there is a question, the
+   * caller must add the answer to the observation, and plan again.
+   */
+  public Optional<SuccessorQuery> successorQuery(ReconcileDecision decision) {
+    return SuccessorCheck.query(decision);
   }
 
   /**

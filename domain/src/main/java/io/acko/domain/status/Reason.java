@@ -214,12 +214,17 @@ public enum Reason implements ApiEnum {
       "ChangeUnschedulable",
       Category.BLOCKED,
       "the spec is not applied, because a restarted pod could not be scheduled with it",
-      "correct or revert the change, or add the Kubernetes node or the quota that it needs"),
+      "correct or revert the change, or add the Kubernetes node or the quota that it needs; to apply it without this check, set spec.lifecycle.preflight to false"),
+  SUCCESSOR_CANNOT_START(
+      "SuccessorCannotStart",
+      Category.BLOCKED,
+      "a running pod is not restarted, because the API server would refuse its replacement or no Kubernetes node could run it",
+      "correct the cause that the message names; to restart the pod without this check, set spec.lifecycle.preflight to false"),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,
       "a pod must leave a blocked Kubernetes node, but no other node can run it",
-      "fix the cause in the message, or remove the node from spec.k8sNodeBlockList"),
+      "fix the cause in the message, or remove the node from spec.k8sNodeBlockList; if an autoscaler would add a node, set spec.lifecycle.preflight to false"),
   TEMPLATE_UNAVAILABLE(
       "TemplateUnavailable",
       Category.BLOCKED,
@@ -680,6 +685,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "a pod with the desired revision is not Ready, for example because of a sidecar, so the rolling restart or scale-down has stopped",
       "fix or remove the container that is not ready, or revert the change"),
+  SUCCESSOR_UNKNOWN(
+      "SuccessorUnknown",
+      Category.WAITING,
+      "a running pod is not restarted, because the operator could not find out whether its replacement would start",
+      "wait, or correct the error that the message names; to restart the pod without this check, set spec.lifecycle.preflight to false"),
   USAGE_UNKNOWN(
       "UsageUnknown",
       Category.WAITING,

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.application.port.kubernetes.ResourceWriter;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
@@ -75,6 +77,47 @@ public abstract class ResourceWriterContract {
 
     assertThat(reported.map(Failure::reason)).contains(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(create(owner, impossible)).isEqualTo(new StepOutcome.Failed(reported.orElseThrow()));
+  }
+
+  @Test
+  void dryRunOfAPodCreatesNothing() {
+    ClusterResource owner = environment().createCluster();
+    assertThat(writer().dryRunPod(owner.key(), pod("successor")))
+        .isEqualTo(new PodAdmission.Admitted());
+    assertThat(environment().object(owner.key(), new ObjectRef(ObjectKind.POD, "successor")))
+        .isEmpty();
+  }
+
+  /** The API server answers {@code AlreadyExists}, but only after admission. */
+  @Test
+  void dryRunJudgesAPodWhoseNameIsTaken() {
+    ClusterResource owner = environment().createCluster();
+    JsonObject pod = pod("running");
+    done(
+        create(
+            owner,
+            Manifest.owned(
+                owner,
+                new ObjectRef(ObjectKind.POD, "running"),
+                Map.of(),
+                JsonObject.EMPTY,
+                JsonObject.of("spec", pod.map("spec")))));
+    JsonObject refused =
+        pod.overlaidBy(JsonObject.of("spec", JsonObject.of("priorityClassName", "absent")));
+
+    assertThat(writer().dryRunPod(owner.key(), pod)).isEqualTo(new PodAdmission.Admitted());
+    assertThat(writer().dryRunPod(owner.key(), refused))
+        .isInstanceOfSatisfying(
+            PodAdmission.Refused.class,
+            answer ->
+                assertThat(answer.failure().reason()).isEqualTo(FailureReason.REFERENCE_NOT_FOUND));
+  }
+
+  private static JsonObject pod(String name) {
+    JsonObject container = JsonObject.ofTexts(Map.of("name", "server", "image", "aerospike"));
+    return JsonObject.ofTexts(Map.of("apiVersion", "v1", "kind", "Pod"))
+        .with("metadata", JsonObject.of("name", name))
+        .with("spec", JsonObject.of("containers", JsonArray.of(container)));
   }
 
   @Test

@@ -29,7 +29,9 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
@@ -139,6 +141,11 @@ final class WirePorts implements KubernetesPorts {
       @Override
       public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
         return real.dryRun(owner, step);
+      }
+
+      @Override
+      public PodAdmission dryRunPod(ClusterKey cluster, JsonObject pod) {
+        return real.dryRunPod(cluster, pod);
       }
     };
   }

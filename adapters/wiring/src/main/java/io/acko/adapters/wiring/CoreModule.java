@@ -48,6 +48,7 @@ public final class CoreModule extends AbstractModule {
         reconciliation,
         new UnwatchedResourceObserver(
             new TemplateResolvingObserver(observer, templates, time), unwatchedReader),
+        unwatchedReader,
         latest,
         probe,
         control,

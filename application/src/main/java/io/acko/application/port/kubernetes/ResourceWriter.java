@@ -1,9 +1,12 @@
 package io.acko.application.port.kubernetes;
 
 import io.acko.domain.failure.Failure;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 
 /** Executes plan steps against the API server. */
@@ -24,4 +27,13 @@ public interface ResourceWriter {
    * @return the rejection, or empty if the apply would be accepted or the result is unknown
    */
   Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step);
+
+  /**
+   * Asks whether the API server would admit a pod, with a server-side dry run of its creation. A
+   * pod of that name may exist. Never throws.
+   *
+   * @param cluster the cluster in whose Kubernetes namespace the pod would be created
+   * @param pod the complete Pod object
+   */
+  PodAdmission dryRunPod(ClusterKey cluster, JsonObject pod);
 }

@@ -3,15 +3,19 @@ package io.acko.domain.policy.preflight;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Quantity;
+import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingQuery;
+import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.topology.RackStatefulSet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,23 +32,95 @@ import java.util.stream.Stream;
 /**
  * Decides whether the replacement of one pod has a Kubernetes node once the pod has left.
  *
- * <p>The pod's own node is judged only by the constraints that change, because the scheduler has
- * accepted the others. Any other node must meet them all.
+ * <p>Any other node must meet all constraints. The pod's own node is judged only by the constraints
+ * that change, because the scheduler has accepted the others. If the pod is about to stop, the
+ * present labels, taints and readiness of its own node count as well.
+ *
+ * @param preflights the preflights of the change, whose pods show what the real scheduler does
+ * @param stopsNow false if a change is judged before it is applied
  */
 record PodPlacement(
     ObservedCluster observed,
     SchedulingFacts facts,
     List<Preflight> preflights,
     SchedulingCheck.Change change,
-    String pod) {
+    String pod,
+    boolean stopsNow) {
   private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);
 
   /**
    * A condition on a Node object.
    *
    * @param text completes "no Kubernetes node"
+   * @param appliesToOwnNode whether the node on which the pod runs must meet it too
    */
-  private record Constraint(String text, boolean isChanged, Predicate<JsonObject> allows) {}
+  private record Constraint(String text, boolean appliesToOwnNode, Predicate<JsonObject> allows) {}
+
+  /** Judges the pod that the StatefulSet would create now, in place of the running one. */
+  static PodPlacement ofSuccessor(
+      ObservedCluster observed, SchedulingFacts facts, RackStatefulSet set, String pod) {
+    SchedulingConstraints template = SuccessorCheck.template(set);
+    SchedulingConstraints running =
+        facts
+            .pod(observed.resource().key().namespace(), pod)
+            .map(found -> SchedulingConstraints.read(found.map("spec")))
+            .orElse(template);
+    // Mutating admission has added these to the running pod, and would add them again.
+    List<JsonObject> specified =
+        observed
+            .spec()
+            .rack(set.id())
+            .flatMap(
+                rack ->
+                    SchedulingConstraints.applied(
+                        observed.resource(), set.id(), DefaultSecurityContext.of(observed, rack)))
+            .orElse(template)
+            .tolerations();
+    List<JsonObject> added =
+        running.tolerations().stream().filter(one -> !specified.contains(one)).toList();
+    SchedulingCheck.Change change =
+        new SchedulingCheck.Change(set, running, template.withMoreTolerations(added));
+    return new PodPlacement(observed, facts, List.of(), change, pod, /* stopsNow= */ true);
+  }
+
+  /** Adds what must be read to place these pods with any of these constraints. */
+  static UnwatchedResourceQuery addTo(
+      UnwatchedResourceQuery query,
+      ObservedCluster observed,
+      List<String> pods,
+      List<SchedulingConstraints> desired) {
+    TreeSet<String> volumes = new TreeSet<>(query.volumes());
+    pods.forEach(pod -> volumes.addAll(observed.volumesOf(pod).values()));
+    SchedulingQuery scheduling =
+        new SchedulingQuery(
+            desired.stream()
+                .flatMap(one -> Stream.of(one.nodeSelectorAsAffinity(), one.nodeAffinity()))
+                .filter(selector -> !selector.isEmpty())
+                .distinct()
+                .toList(),
+            observed.pods().stream().flatMap(pod -> pod.nodeName().stream()).distinct().toList(),
+            desired.stream().flatMap(one -> one.priorityClass().stream()).distinct().toList());
+    return new UnwatchedResourceQuery(
+        query.objects(),
+        /* listNodes= */ true,
+        volumes,
+        query.eventsOf(),
+        query.nodeAddresses(),
+        query.healthOf(),
+        Optional.of(query.scheduling().map(scheduling::and).orElse(scheduling)),
+        query.selectorsOf());
+  }
+
+  /** Returns which PVC keeps the pod on its Kubernetes node; empty if none does. */
+  Optional<String> pinningVolume() {
+    Optional<JsonObject> own = nodeOf(pod);
+    List<JsonObject> others =
+        facts.nodes().stream().filter(node -> !own.equals(Optional.of(node))).toList();
+    return volumes().stream()
+        .filter(volume -> others.stream().noneMatch(volume.allows()))
+        .findFirst()
+        .map(volume -> "no other Kubernetes node " + volume.text());
+  }
 
   /** Returns the constraints that leave no node; empty if the pod can be scheduled. */
   Optional<String> obstacle() {
@@ -59,7 +135,7 @@ record PodPlacement(
             .filter(
                 node ->
                     constraints.stream()
-                        .filter(Constraint::isChanged)
+                        .filter(Constraint::appliesToOwnNode)
                         .allMatch(one -> one.allows().test(node)))
             .isPresent();
     if (canStay) {
@@ -97,13 +173,18 @@ record PodPlacement(
     List<Constraint> all = new ArrayList<>();
     all.add(
         new Constraint(
+            "is outside spec.k8sNodeBlockList",
+            stopsNow,
+            node -> !observed.spec().blockedNodes().contains(name(node))));
+    all.add(
+        new Constraint(
             "matches the node selector " + after().nodeSelector().texts(),
-            !after().nodeSelector().equals(before().nodeSelector()),
+            stopsNow || !after().nodeSelector().equals(before().nodeSelector()),
             node -> matches(after().nodeSelectorAsAffinity(), node)));
     all.add(
         new Constraint(
             "matches the node affinity " + describe(after().nodeAffinity()),
-            !after().nodeAffinity().equals(before().nodeAffinity()),
+            stopsNow || !after().nodeAffinity().equals(before().nodeAffinity()),
             node -> matches(after().nodeAffinity(), node)));
     after()
         .requests()
@@ -117,8 +198,9 @@ record PodPlacement(
     all.add(
         new Constraint(
             "has only taints that the tolerations allow",
-            nodeOf(pod).filter(before()::tolerates).isPresent()
-                && !after().tolerations().equals(before().tolerations()),
+            stopsNow
+                || (nodeOf(pod).filter(before()::tolerates).isPresent()
+                    && !after().tolerations().equals(before().tolerations())),
             this::isTolerated));
     for (JsonObject term : after().podAntiAffinity()) {
       all.add(
@@ -139,9 +221,14 @@ record PodPlacement(
         observed.unwatched().schedulableNodes().known().orElseGet(TreeSet::new);
     all.add(
         new Constraint(
-            "is ready and not cordoned",
-            /* isChanged= */ false,
-            node -> schedulable.contains(name(node))));
+            "is ready and not cordoned", stopsNow, node -> schedulable.contains(name(node))));
+    // Only some nodes are inspected. For a change, the preflight pod shows whether another has
+    // room.
+    all.add(
+        new Constraint(
+            "is among the " + facts.pods().size() + " whose free room was read",
+            /* appliesToOwnNode= */ false,
+            node -> !stopsNow || facts.pods().containsKey(name(node))));
     return all;
   }
 
@@ -159,7 +246,7 @@ record PodPlacement(
         all.add(
             new Constraint(
                 "can access PVC " + pvc.object().ref().name() + doubt,
-                /* isChanged= */ false,
+                /* appliesToOwnNode= */ false,
                 node -> reach.map(nodes -> nodes.contains(name(node))).is(true)));
       }
     }
@@ -187,7 +274,7 @@ record PodPlacement(
         node.text("status", "allocatable", resource)
             .flatMap(Quantity::parse)
             .orElse(BigDecimal.ZERO);
-    int priority = priority();
+    int priority = preemptingPriority();
     for (JsonObject other : facts.pods().getOrDefault(name(node), List.of())) {
       boolean leaves =
           isInNamespace(other)
@@ -196,18 +283,27 @@ record PodPlacement(
         continue;
       }
       BigDecimal request = SchedulingConstraints.read(other.map("spec")).request(resource);
-      boolean growsToo = isInNamespace(other) && change.pods().contains(name(other));
+      boolean growsToo = !stopsNow && isInNamespace(other) && change.pods().contains(name(other));
       room = room.subtract(growsToo ? request.max(after().request(resource)) : request);
     }
     return room;
   }
 
-  /** Returns the priority of the pod. The scheduler preempts pods with a lower one. */
-  private int priority() {
+  /**
+   * Returns the priority below which the scheduler would preempt other pods for the successor. It
+   * preempts none under {@code preemptionPolicy: Never}. The running pod shows that policy, but it
+   * does not show that of a new PriorityClass.
+   */
+  private int preemptingPriority() {
     return facts
         .pod(observed.resource().key().namespace(), pod)
+        .filter(running -> !running.map("spec").has("preemptionPolicy", "Never"))
+        .filter(
+            _ ->
+                after().priorityClass().isEmpty()
+                    || after().priorityClass().equals(before().priorityClass()))
         .map(PodPlacement::priorityOf)
-        .orElse(0);
+        .orElse(Integer.MIN_VALUE);
   }
 
   private static int priorityOf(JsonObject pod) {

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.Quantity;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ObservedCluster;
@@ -9,10 +10,14 @@ import io.acko.domain.observation.ServerContainerState;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Decides whether the ResourceQuotas have room for what a change adds to the pods. A quota with
- * scopes is left out, because it may not count them.
+ * Decides whether the ResourceQuotas have room for pods that replace running ones. The API server
+ * cannot answer that, because it also counts the running pods.
  */
 record QuotaCheck(
     ObservedCluster observed,
@@ -20,11 +25,69 @@ record QuotaCheck(
     List<Preflight> preflights,
     List<SchedulingCheck.Change> changes) {
 
-  /** Returns the first entry of a quota that would reject a restarted pod. */
-  Optional<String> obstacle() {
+  private static final Pattern EXCEEDED =
+      Pattern.compile("exceeded quota: \\S+, requested: (\\S+), used: (\\S+), limited: (\\S+)");
+
+  /**
+   * Returns whether the quotas admit a successor once its pod is gone.
+   *
+   * <p>The API server's rejection has exact figures, including defaults and injected containers,
+   * but only for the first quota that is exceeded. The other quotas are compared with the template.
+   *
+   * @param rejection such as {@code exceeded quota: team, requested: pods=1, used: pods=3, limited:
+   *     pods=3}
+   */
+  static boolean admitsSuccessor(PodPlacement placement, String rejection) {
+    Matcher quoted = EXCEEDED.matcher(rejection);
+    if (!quoted.find()) {
+      return false;
+    }
+    SchedulingConstraints running = placement.change().before();
+    JsonObject status =
+        JsonObject.of("used", amounts(quoted.group(2))).with("hard", amounts(quoted.group(3)));
+    JsonObject requested = amounts(quoted.group(1));
+    return fits(
+            JsonObject.of("status", status),
+            running,
+            entry -> requested.text(entry).flatMap(Quantity::parse).orElse(BigDecimal.ZERO))
+        && withoutScopes(placement.facts())
+            .allMatch(quota -> fits(quota, running, placement.change().after()::quotaUsage));
+  }
+
+  /** A quota that is already exceeded still admits a pod that uses none of that resource. */
+  private static boolean fits(
+      JsonObject quota, SchedulingConstraints running, Function<String, BigDecimal> needed) {
+    return quota.map("status").map("hard").entries().keySet().stream()
+        .filter(entry -> needed.apply(entry).signum() > 0)
+        .allMatch(
+            entry ->
+                amount(quota, "used", entry)
+                        .subtract(running.quotaUsage(entry))
+                        .add(needed.apply(entry))
+                        .compareTo(amount(quota, "hard", entry))
+                    <= 0);
+  }
+
+  /** Parses a list such as {@code pods=3,requests.memory=1Gi}. */
+  private static JsonObject amounts(String list) {
+    JsonObjectBuilder amounts = JsonObject.build();
+    for (String pair : list.split(",")) {
+      int equals = pair.indexOf('=');
+      amounts.put(pair.substring(0, Math.max(0, equals)), pair.substring(equals + 1));
+    }
+    return amounts.build();
+  }
+
+  /** A quota with scopes may not count the database pods. */
+  private static Stream<JsonObject> withoutScopes(SchedulingFacts facts) {
     return facts.quotas().stream()
         .filter(quota -> quota.map("spec").list("scopes").items().isEmpty())
-        .filter(quota -> quota.map("spec").map("scopeSelector").isEmpty())
+        .filter(quota -> quota.map("spec").map("scopeSelector").isEmpty());
+  }
+
+  /** Returns the first entry of a quota that has no room for what the changes add to all pods. */
+  Optional<String> obstacle() {
+    return withoutScopes(facts)
         .flatMap(
             quota ->
                 quota.map("status").map("hard").entries().keySet().stream()

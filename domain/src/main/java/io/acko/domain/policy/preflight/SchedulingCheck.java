@@ -7,22 +7,20 @@ import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.SchedulingFacts;
-import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.UnusedStorage;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * Finds a pod whose replacement could not be scheduled because of a change.
+ * Finds a pod whose replacement could not be scheduled because of a change, before the change is
+ * written. Afterwards a drain would also recreate pods with it, and {@link SuccessorCheck} guards
+ * only the operator's own restarts.
  *
  * <p>The preflight pod alone cannot show that. It has no PVCs, and it needs room beside the pods
  * that it would replace.
@@ -50,6 +48,7 @@ public final class SchedulingCheck {
     ClusterResource resource = observed.resource();
     if (resource.deleting()
         || resource.spec().paused()
+        || !resource.lifecycle().hasPreflight()
         || resource.appliedSpec().equals(Optional.of(resource.spec()))
         || Preflight.untestedRacks(observed).isEmpty()
         || !ValidatedSpec.of(resource, UnusedStorage.racks(observed)).errors(true).isEmpty()) {
@@ -59,26 +58,11 @@ public final class SchedulingCheck {
     if (changes.isEmpty()) {
       return query;
     }
-    TreeSet<String> volumes = new TreeSet<>(query.volumes());
-    ClusterPvcs.of(observed).all().forEach(pvc -> pvc.volumeName().ifPresent(volumes::add));
-    List<SchedulingConstraints> desired = changes.stream().map(Change::after).toList();
-    SchedulingQuery scheduling =
-        new SchedulingQuery(
-            desired.stream()
-                .flatMap(one -> Stream.of(one.nodeSelectorAsAffinity(), one.nodeAffinity()))
-                .filter(selector -> !selector.isEmpty())
-                .distinct()
-                .toList(),
-            observed.pods().stream().flatMap(pod -> pod.nodeName().stream()).distinct().toList(),
-            desired.stream().flatMap(one -> one.priorityClass().stream()).distinct().toList());
-    return new UnwatchedResourceQuery(
-        query.objects(),
-        /* listNodes= */ true,
-        volumes,
-        query.eventsOf(),
-        query.nodeAddresses(),
-        query.healthOf(),
-        Optional.of(scheduling));
+    return PodPlacement.addTo(
+        query,
+        observed,
+        changes.stream().flatMap(change -> change.pods().stream()).toList(),
+        changes.stream().map(Change::after).toList());
   }
 
   /** Returns the check of an observation that includes the answer to {@link #addTo}. */
@@ -89,7 +73,8 @@ public final class SchedulingCheck {
 
   private static List<Change> changes(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
-    if (resource.template() instanceof TemplateResolution.Unavailable
+    if (!resource.lifecycle().hasPreflight()
+        || resource.template() instanceof TemplateResolution.Unavailable
         || observed.storedState().hibernation().isPresent()) {
       return List.of();
     }
@@ -100,10 +85,7 @@ public final class SchedulingCheck {
       // Mutating admission may have changed the stored template.
       SchedulingConstraints before =
           SchedulingConstraints.applied(resource, rack.id(), security)
-              .orElseGet(
-                  () ->
-                      SchedulingConstraints.read(
-                          set.object().body().map("spec").map("template").map("spec")));
+              .orElseGet(() -> SuccessorCheck.template(set));
       SchedulingConstraints after =
           SchedulingConstraints.of(resource.names(), resource.spec(), rack, security);
       if (!after.equals(before)) {
@@ -132,7 +114,8 @@ public final class SchedulingCheck {
     for (Change change : changes) {
       for (String pod : change.pods()) {
         Optional<String> obstacle =
-            new PodPlacement(observed, facts, preflights, change, pod).obstacle();
+            new PodPlacement(observed, facts, preflights, change, pod, /* stopsNow= */ false)
+                .obstacle();
         boolean isBroken =
             observed.pod(pod).filter(one -> one.isFailing() && !one.isServerReady()).isPresent();
         if (isBroken && obstacle.isEmpty()) {

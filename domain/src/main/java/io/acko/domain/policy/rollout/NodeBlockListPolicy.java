@@ -1,14 +1,12 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.facts.DisruptionRequest;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ReschedulingEstimator;
 import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -35,7 +33,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return blockedPods.stream()
-        .filter(pod -> blocker(context.observed(), pod).isEmpty())
+        .filter(pod -> SuccessorCheck.moveObstacle(context.observed(), pod).isEmpty())
         .findFirst()
         .map(pod -> move(context, pod))
         .orElseGet(() -> cannotMove(context, blockedPods.getFirst()));
@@ -57,11 +55,6 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
     return down.map(List::of).orElse(all);
   }
 
-  private static Optional<String> blocker(ObservedCluster observed, ObservedPod pod) {
-    return ReschedulingEstimator.blocker(
-        observed, pod, RackTopology.of(observed).rackOf(pod.name()));
-  }
-
   private static PolicyResult move(ReconcileContext context, ObservedPod pod) {
     String why =
         RestartReason.NODE_BLOCKED.text()
@@ -81,7 +74,7 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
             + " cannot be moved off Kubernetes node "
             + pod.nodeName().orElseThrow()
             + ", which is in spec.k8sNodeBlockList: "
-            + blocker(context.observed(), pod).orElse(""),
+            + SuccessorCheck.moveObstacle(context.observed(), pod).orElse(""),
         RECHECK);
   }
 }

@@ -11,7 +11,7 @@ import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ReschedulingEstimator;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -79,9 +79,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
       return requested;
     }
 
-    boolean canMove =
-        ReschedulingEstimator.blocker(observed, pod, RackTopology.of(observed).rackOf(pod.name()))
-            .isEmpty();
+    boolean canMove = SuccessorCheck.moveObstacle(observed, pod).isEmpty();
     return canMove ? Optional.of(RestartReason.NODE_BLOCKED) : Optional.empty();
   }
 

@@ -47,6 +47,7 @@ class SchedulingCheckTest {
 
   private PreflightFixture test = new PreflightFixture("{" + BASE + "}");
   private final Map<String, Reading<SortedSet<String>>> volumes = new TreeMap<>();
+  private String preemptionPolicy = "PreemptLowerPriority";
   private int priorityOfNeighbor;
   private List<JsonObject> quotas = List.of();
 
@@ -113,6 +114,15 @@ class SchedulingCheckTest {
     priorityOfNeighbor = -10;
     change(MEMORY.formatted("15Gi")).withPod(NO_ROOM);
     assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  @Test
+  void countsPodsOfLowerPriorityIfThePodNeverPreempts() {
+    priorityOfNeighbor = -10;
+    preemptionPolicy = "Never";
+    change(MEMORY.formatted("15Gi")).withPod(NO_ROOM);
+
+    assertThat(waitMessage()).contains("has room for");
   }
 
   @Test
@@ -241,8 +251,13 @@ class SchedulingCheckTest {
 
   private JsonObject pod(String name, String memory, int priority) {
     return Doc.of(
-        "{metadata: {name: %s, namespace: %s}, spec: {priority: %d, containers: [{resources: {requests: {memory: %s}}}]}}"
-            .formatted(name, test.observed().resource().key().namespace(), priority, memory));
+        "{metadata: {name: %s, namespace: %s}, spec: {priority: %d, preemptionPolicy: %s, containers: [{resources: {requests: {memory: %s}}}]}}"
+            .formatted(
+                name,
+                test.observed().resource().key().namespace(),
+                priority,
+                preemptionPolicy,
+                memory));
   }
 
   private static JsonObject node(String name) {

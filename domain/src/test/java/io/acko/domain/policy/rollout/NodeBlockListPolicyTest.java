@@ -14,6 +14,7 @@ import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.PodSpecHash;
@@ -140,7 +141,8 @@ class NodeBlockListPolicyTest {
   void waitsWithoutEligibleNode() {
     TestCluster cluster = blocking("b").withKubernetesNodes(Set.of("b"), Map.of());
     assertThat(held(cluster).reason().reason().text()).isEqualTo("NoEligibleNode");
-    assertThat(held(cluster).reason().message()).contains("demo-0-1", "no other Kubernetes node");
+    assertThat(held(cluster).reason().message())
+        .contains("demo-0-1", "no Kubernetes node is outside spec.k8sNodeBlockList");
   }
 
   @Test
@@ -154,6 +156,42 @@ class NodeBlockListPolicyTest {
     assertThat(held(cluster).reason().reason().text()).isEqualTo("ConfirmingStability");
   }
 
+  /** A control-plane node is ready and has no database pod, but its taint keeps the pod away. */
+  @Test
+  void waitsIfTheOnlyFreeNodeIsTainted() {
+    ClusterSpec spec =
+        ClusterSpec.read(
+            Clusters.specDocument(3).overlaidBy(Doc.of("{podSpec: {multiPodPerHost: false}}")));
+    TestCluster cluster = blocking(spec, "b").withKubernetesNodes(NODES, Set.of("d"), Map.of());
+
+    assertThat(held(cluster).reason().message()).contains("taints", "anti-affinity");
+    assertThat(takenSoon(cluster)).isEmpty();
+  }
+
+  @Test
+  void movesPodWhoseLocalPvcIsDeletedOnRestart() {
+    TestCluster cluster = withClaims("b");
+    JsonObject disposable =
+        Doc.of("{storage: {deleteLocalStorageOnRestart: true, localStorageClasses: [local]}}");
+    cluster.withSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(disposable)));
+    cluster.withKubernetesNodes(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
+
+    assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
+  }
+
+  @Test
+  void withoutPreflightOnlyALocalVolumeKeepsThePod() {
+    TestCluster cluster = withClaims("b");
+    cluster.withSpec(
+        ClusterSpec.read(
+            cluster.spec().document().overlaidBy(Doc.of("{lifecycle: {preflight: false}}"))));
+
+    cluster.withKubernetesNodes(Set.of("b"), Map.of("pv-data-demo-0-1", Set.of("b")));
+    assertThat(takenSoon(cluster)).isEmpty();
+    cluster.withKubernetesNodes(Set.of("b"), Map.of());
+    assertThat(takenSoon(cluster)).containsExactly("demo-0-1");
+  }
+
   @Test
   void waitsWhileNodeListIsUnknown() {
     TestCluster cluster = blocking("b").withUnwatched(UnwatchedResources.NOT_QUERIED);
@@ -165,11 +203,11 @@ class NodeBlockListPolicyTest {
   @Tag("B033")
   void keepsPodWithNodeLocalPvc() {
     TestCluster cluster = withClaims("b");
-    assertThat(UnwatchedResourceQuery.of(cluster.observed()).volumes())
+    assertThat(SuccessorCheck.addTo(UnwatchedResourceQuery.NOTHING, cluster.observed()).volumes())
         .containsExactly("pv-data-demo-0-1");
     cluster.withKubernetesNodes(NODES, Map.of("pv-data-demo-0-1", Set.of("b")));
     assertThat(held(cluster).reason().message())
-        .contains("demo-0-1", "data-demo-0-1", "not accessible from any other Kubernetes node");
+        .contains("demo-0-1", "no other Kubernetes node can access PVC data-demo-0-1");
     for (int i = 0; i < 5; i++) {
       assertThat(taken(cluster.reconcile())).isEmpty();
       cluster.later(SOON);
@@ -186,7 +224,7 @@ class NodeBlockListPolicyTest {
   private static TestCluster withClaims(String... nodes) {
     JsonObject volume =
         Doc.of(
-            "{storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi}},"
+            "{storage: {volumes: [{name: data, source: {persistentVolume: {size: 1Gi, storageClass: local}},"
                 + " aerospike: {path: /opt/aerospike/data}}]}}");
     TestCluster cluster =
         blocking(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(volume)), nodes).withPvcs();
@@ -231,7 +269,8 @@ class NodeBlockListPolicyTest {
 
   @Test
   void readsNoNodesWhenNoPodMustMove() {
-    assertThat(UnwatchedResourceQuery.of(blocking("d").observed()).listNodes()).isFalse();
-    assertThat(UnwatchedResourceQuery.of(blocking("b").observed()).listNodes()).isTrue();
+    UnwatchedResourceQuery none = UnwatchedResourceQuery.NOTHING;
+    assertThat(SuccessorCheck.addTo(none, blocking("d").observed()).isEmpty()).isTrue();
+    assertThat(SuccessorCheck.addTo(none, blocking("b").observed()).listNodes()).isTrue();
   }
 }

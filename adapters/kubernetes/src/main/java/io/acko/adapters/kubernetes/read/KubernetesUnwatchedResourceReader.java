@@ -25,6 +25,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,19 +110,26 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         query.nodeAddresses() ? nodeAddresses() : new Reading.Unknown<>("not requested"),
         health,
         hosts,
-        query.scheduling().map(asked -> nodes.flatMap(all -> scheduling(cluster, asked, all))),
+        query
+            .scheduling()
+            .map(asked -> nodes.flatMap(all -> scheduling(cluster, asked, all, reach.values()))),
         selectors);
   }
 
   private Reading<SchedulingFacts> scheduling(
-      ClusterKey cluster, SchedulingQuery query, List<JsonObject> nodes) {
+      ClusterKey cluster,
+      SchedulingQuery query,
+      List<JsonObject> nodes,
+      Collection<Reading<SortedSet<String>>> volumeNodes) {
     Map<JsonObject, Set<String>> matching = new LinkedHashMap<>();
     query
         .selectors()
         .forEach(
             selector -> matching.put(selector, NodeAffinityMatcher.of(selector).matching(nodes)));
     Map<String, List<JsonObject>> pods = new TreeMap<>();
-    for (String node : query.nodesToInspect(schedulable(nodes), matching)) {
+    List<Set<String>> allowed = new ArrayList<>(matching.values());
+    volumeNodes.forEach(reach -> reach.known().ifPresent(allowed::add));
+    for (String node : query.nodesToInspect(schedulable(nodes), allowed)) {
       switch (podsOn(cluster, node)) {
         case Reading.Known<List<JsonObject>>(List<JsonObject> found) -> pods.put(node, found);
         case Reading.Unknown<List<JsonObject>>(String why) -> {

@@ -17,10 +17,12 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
+import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
@@ -105,6 +107,21 @@ public final class KubernetesResourceWriter implements ResourceWriter {
           : Optional.empty();
     } catch (RuntimeException e) {
       return Optional.empty();
+    }
+  }
+
+  @Override
+  public PodAdmission dryRunPod(ClusterKey cluster, JsonObject pod) {
+    ApiPath pods = ApiPath.collection(cluster.namespace(), "v1", "pods").with("dryRun", "All");
+    try {
+      return switch (api.create(pods, pod)) {
+        case Accepted _ -> new PodAdmission.Admitted();
+        case Rejected rejected -> PodAdmission.of(rejected.request(), rejected.answer());
+        case NoResponse(Throwable cause) ->
+            new PodAdmission.Unknown(mapper.failure(cause).message());
+      };
+    } catch (RuntimeException e) {
+      return new PodAdmission.Unknown(mapper.failure(e).message());
     }
   }
 

@@ -29,6 +29,11 @@ final class PodFactory {
     if (!createPvcs(set, key)) {
       return;
     }
+    var _ = create(set, key, key, pod(set, key, revision, template));
+  }
+
+  /** Returns the Pod object for one ordinal. */
+  static JsonObject pod(StoredObject set, ObjectKey key, String revision, JsonObject template) {
     List<JsonValue> volumes = new ArrayList<>(template.map("spec").list("volumes").items());
     for (JsonObject claim : set.spec().list("volumeClaimTemplates").maps()) {
       String volume = claim.text("metadata", "name").orElse("");
@@ -41,9 +46,7 @@ final class PodFactory {
               .build());
     }
     JsonObject spec = template.map("spec").with("volumes", JsonArray.of(volumes));
-    JsonObject pod =
-        template.with("spec", spec).with("metadata", metadata(set, key, revision, template));
-    var _ = create(set, key, key, pod);
+    return template.with("spec", spec).with("metadata", metadata(set, key, revision, template));
   }
 
   /** Creates the missing PVCs. Returns false if one is terminating or cannot be created. */

@@ -155,16 +155,27 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private Optional<String> choose(StoredObject pod) {
-    boolean alone = isAloneOnItsHost(pod.spec());
+    return eligible(pod.spec(), pod.key()).min(Comparator.comparingLong(this::load));
+  }
+
+  /** Returns whether a pod with this spec could be scheduled once the given pod has left. */
+  boolean hasNodeFor(JsonObject spec, ObjectKey replaced) {
+    return eligible(spec, replaced).findAny().isPresent();
+  }
+
+  private Stream<String> eligible(JsonObject spec, ObjectKey pod) {
+    boolean alone = isAloneOnItsHost(spec);
     return nodes.stream()
         .filter(
             host ->
-                !closed.contains(host)
-                    && !unreachable.containsKey(host)
-                    && mayRunOn(pod.spec(), host))
-        .filter(host -> !alone || podsOn(host).allMatch(StoredObject::isPreflightPod))
-        .filter(host -> rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(pod.spec(), load(host)))
-        .min(Comparator.comparingLong(this::load));
+                !closed.contains(host) && !unreachable.containsKey(host) && mayRunOn(spec, host))
+        .filter(
+            host -> {
+              List<StoredObject> others =
+                  podsOn(host).filter(other -> !other.key().equals(pod)).toList();
+              return (!alone || others.stream().allMatch(StoredObject::isPreflightPod))
+                  && rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(spec, others.size());
+            });
   }
 
   /** Evaluates node affinity, limited to zones and to {@code NotIn} on node names. */

@@ -195,4 +195,22 @@ public final class SimulatedKubernetes {
   public void delayVolumesBy(Duration time) {
     claims.delayBy(time);
   }
+
+  /** Returns why the pod would not be created and scheduled again, if it were deleted now. */
+  public Optional<String> obstacleToSuccessor(ObjectKey pod) {
+    Optional<StoredObject> set =
+        store.get(pod.sibling(Kinds.STATEFUL_SET, pod.name().replaceFirst("-\\d+$", "")));
+    if (set.isEmpty()) {
+      return Optional.empty();
+    }
+    JsonObject successor = PodFactory.pod(set.get(), pod, "next", set.get().spec().map("template"));
+    return store
+        .reviewSuccessor(StoreWriter.STATEFUL_SET_CONTROLLER, pod, successor)
+        .map(WriteResponse.Rejected::message)
+        .or(
+            () ->
+                scheduler.hasNodeFor(successor.map("spec"), pod)
+                    ? Optional.empty()
+                    : Optional.of("no Kubernetes node can run its successor"));
+  }
 }

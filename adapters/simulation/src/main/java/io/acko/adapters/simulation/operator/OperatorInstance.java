@@ -220,7 +220,8 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
           IoRequest.RecordEvent _ ->
           true;
       case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> false;
-      case IoRequest.DryRunApply _, IoRequest.VerifyVersions _ -> false;
+      case IoRequest.DryRunApply _, IoRequest.CheckSuccessors _, IoRequest.VerifyVersions _ ->
+          false;
     };
   }
 
@@ -236,6 +237,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
               + " failures="
               + status.failedReconcileCount();
 
+      case IoRequest.CheckSuccessors(var query) -> query.successors().keySet().toString();
       case IoRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
       case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> key.toString();
       case IoRequest.VerifyVersions _ -> key.toString();

@@ -22,11 +22,14 @@ import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
+import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
@@ -107,6 +110,16 @@ final class StoreResourceWriter implements ResourceWriter {
         .map(rejected -> WriteResponseMapper.of(key, step.manifest().body(), rejected))
         .filter(StepOutcome.Failed.class::isInstance)
         .map(failed -> ((StepOutcome.Failed) failed).failure());
+  }
+
+  @Override
+  public PodAdmission dryRunPod(ClusterKey cluster, JsonObject pod) {
+    ObjectRef ref = new ObjectRef(ObjectKind.POD, pod.text("metadata", "name").orElseThrow());
+    ApiRequest request = new ApiRequest(ApiRequest.Verb.WRITE, ref.kind().kind(), pod);
+    return api.store()
+        .reviewCreate(StoreWriter.OPERATOR, ObjectKey.of(cluster.namespace(), ref), pod)
+        .map(rejected -> PodAdmission.of(request, rejected.answer()))
+        .orElseGet(PodAdmission.Admitted::new);
   }
 
   private WriteResponse apply(ObjectKey key, JsonObject body, WriteCondition expected) {

@@ -84,7 +84,7 @@ public final class StoreUnwatchedResourceReader implements UnwatchedResourceRead
         .selectors()
         .forEach(selector -> matching.put(selector, kubernetes.nodesMatching(selector)));
     Map<String, List<JsonObject>> pods = new TreeMap<>();
-    for (String node : query.nodesToInspect(kubernetes.schedulableNodes(), matching)) {
+    for (String node : query.nodesToInspect(kubernetes.schedulableNodes(), matching.values())) {
       pods.put(
           node,
           kubernetes.store().list(Kinds.POD).stream()

@@ -208,7 +208,7 @@ public final class PermanentFailureOracle implements Oracle {
       case IoRequest.DryRunApply dryRun ->
           !dryRun.steps().stream()
               .allMatch(step -> protectsPods(step) || repairs(dryRun.owner(), step));
-      case IoRequest.SendCommands _ -> true;
+      case IoRequest.SendCommands _, IoRequest.CheckSuccessors _ -> true;
       case IoRequest.ReadNodes _,
           IoRequest.ReadConfig _,
           IoRequest.VerifyVersions _,

@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * Checks that the StatefulSet of a running rack never gets a pod template that no Kubernetes node
- * can run. The next restart or eviction would cost a pod.
+ * can run. The next restart or eviction would cost a pod. The user can accept that with {@code
+ * lifecycle.preflight: false}.
  */
 public final class SchedulableChangeOracle implements Oracle {
   private final ObjectStore store;
@@ -44,6 +45,7 @@ public final class SchedulableChangeOracle implements Oracle {
         store.list(Kinds.CLUSTER).stream()
             .filter(cluster -> cluster.clusterStatus().appliedSpec().isPresent())
             .filter(cluster -> cluster.clusterStatus().operatorState().hibernation().isEmpty())
+            .filter(cluster -> !cluster.spec().map("lifecycle").has("preflight", "false"))
             .flatMap(cluster -> new ExpectedState(store, cluster).podNames().stream())
             .toList();
     return store.list(Kinds.POD).stream()

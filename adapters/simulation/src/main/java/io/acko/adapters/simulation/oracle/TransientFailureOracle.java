@@ -113,7 +113,11 @@ public final class TransientFailureOracle implements Oracle {
           IoRequest.UpdateStatus _,
           IoRequest.RecordEvent _ ->
           false;
-      case IoRequest.ReadConfig _, IoRequest.DryRunApply _, IoRequest.VerifyVersions _ -> false;
+      case IoRequest.ReadConfig _,
+          IoRequest.DryRunApply _,
+          IoRequest.CheckSuccessors _,
+          IoRequest.VerifyVersions _ ->
+          false;
     };
   }
 

@@ -43,6 +43,7 @@ import io.acko.adapters.simulation.oracle.SchedulableChangeOracle;
 import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
+import io.acko.adapters.simulation.oracle.SuccessorOracle;
 import io.acko.adapters.simulation.oracle.TemporarySettingsOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.VolumeSizeOracle;
@@ -124,6 +125,7 @@ public final class OracleSet {
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
         new SchedulableChangeOracle(store, violations),
+        new SuccessorOracle(env.kubernetes(), late, violations),
         new ResumeOracle(store, violations),
         new ConsentOracle(engine, store, env.aerospike(), violations),
         new VolumeSizeOracle(store, env.aerospike(), violations),

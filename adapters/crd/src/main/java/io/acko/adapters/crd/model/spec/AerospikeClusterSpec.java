@@ -136,7 +136,7 @@ public record AerospikeClusterSpec(
     @JsonPropertyDescription(
             "AerospikeClusterTemplate that supplies the values of unset fields. The "
                 + "template is copied to status.templateSnapshot once; the "
-                + "acko.io/resync-template annotation copies it again.")
+                + "acko.io/resync-template annotation copies it again. A cluster that has never run and cannot start follows a corrected template by itself.")
         @Nullable TemplateReferenceSpec templateRef,
     @JsonPropertyDescription("Values that override those of the template. Requires templateRef.")
         @Nullable AerospikeClusterTemplateSpec overrides,

@@ -56,8 +56,9 @@ record LifecycleSpec(
         @Nullable String onPlannedRestart,
     @JsonPropertyDescription(
             "Test a new image, static configuration or container in a short-lived pod "
-                + "with scratch storage before any pod is restarted. If false, a bad change stops "
-                + "the rolling restart after its first pod. Defaults to true.")
+                + "with scratch storage before any pod is restarted, and restart a pod only if its replacement would be admitted and "
+                + "could be scheduled. If false, a bad change, a quota or a policy stops "
+                + "the rolling restart after it has cost one pod. Defaults to true.")
         @Nullable Boolean preflight,
     @JsonPropertyDescription(
             "Replace a pod once its Kubernetes node has been unreachable for this long, such as 5m, "

@@ -1,0 +1,66 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.DisruptionType;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Checks that the operator restarts no serving pod whose successor the simulated Kubernetes would
+ * refuse or leave unscheduled, unless the user has set {@code lifecycle.preflight: false}.
+ *
+ * <p>The obstacle must already exist when the reconcile begins. No operator can see one that
+ * appears between its last question and the deletion.
+ */
+public final class SuccessorOracle implements Oracle {
+  private final SimulatedKubernetes kubernetes;
+  private final DelayedWriteDetector late;
+  private final OracleViolations violations;
+
+  /** The pods of the recorded restart that had no successor when the reconcile began. */
+  private final Set<ObjectKey> obstructed = new HashSet<>();
+
+  public SuccessorOracle(
+      SimulatedKubernetes kubernetes, DelayedWriteDetector late, OracleViolations violations) {
+    this.kubernetes = kubernetes;
+    this.late = late;
+    this.violations = violations;
+  }
+
+  @Override
+  public void onReconcileStart(ClusterKey key) {
+    obstructed.clear();
+    for (StoredObject cluster : kubernetes.store().list(Kinds.CLUSTER)) {
+      if (cluster.spec().map("lifecycle").has("preflight", "false")) {
+        continue;
+      }
+      cluster.clusterStatus().operatorState().journal().recorded().stream()
+          .filter(recorded -> recorded.type() instanceof DisruptionType.Restart)
+          .flatMap(restart -> restart.pods().keySet().stream())
+          .map(pod -> cluster.key().sibling(Kinds.POD, pod))
+          .filter(pod -> kubernetes.obstacleToSuccessor(pod).isPresent())
+          .forEach(obstructed::add);
+    }
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    boolean stopsServingPod =
+        change.by() == StoreWriter.OPERATOR
+            && obstructed.contains(change.key())
+            && change.isRemoved()
+            && change.before().pod().ready()
+            && !change.before().terminating();
+    if (stopsServingPod && !late.isActive()) {
+      kubernetes
+          .obstacleToSuccessor(change.key())
+          .ifPresent(why -> violations.report(this, change.key() + " was stopped, but " + why));
+    }
+  }
+}

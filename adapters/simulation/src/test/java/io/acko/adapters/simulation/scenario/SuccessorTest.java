@@ -1,0 +1,149 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.Restriction;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.SuccessorFacts;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No running pod is restarted unless its successor can start. */
+@SimulationTest
+class SuccessorTest {
+  private static final Duration WHILE = Duration.ofMinutes(3);
+
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(3);
+  private final SimulatedKubernetes kubernetes = cluster.env().kubernetes();
+  private List<String> original = List.of();
+
+  @BeforeEach
+  void createCluster() {
+    cluster.spec().size(2);
+    cluster.start().writeRecords(20);
+    original = cluster.podUids();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "QUOTA_REQUIRES_LIMITS, must specify limits.memory",
+    "QUOTA_EXCEEDED, exceeded quota",
+    "WEBHOOK_DOWN, failed calling webhook"
+  })
+  void waitsWhileTheApiServerWouldRefuseTheSuccessor(Restriction.Type type, String quote) {
+    Restriction restriction = new Restriction(type, Kinds.POD, /* quota= */ 1);
+    kubernetes.store().impose(restriction);
+
+    requireWait(quote);
+
+    kubernetes.store().lift(restriction);
+    requireRestart();
+  }
+
+  @Test
+  void goesOnUnderAQuotaThatIsExactlyUsedUp() {
+    kubernetes.store().impose(new Restriction(Restriction.Type.QUOTA_EXCEEDED, Kinds.POD, 2));
+
+    requestRestart();
+
+    requireRestart();
+    assertThat(cluster.timeline()).noneMatch(line -> line.contains("would refuse"));
+  }
+
+  @Test
+  void waitsWhileEveryKubernetesNodeIsCordoned() {
+    kubernetes.nodes().forEach(node -> kubernetes.cordon(node, true));
+
+    requireWait("no Kubernetes node is ready and not cordoned");
+
+    kubernetes.cordon(kubernetes.nodes().getLast(), false);
+    requireRestart();
+  }
+
+  @Test
+  void waitsWhileEveryKubernetesNodeHasANewTaint() {
+    kubernetes.nodes().forEach(node -> kubernetes.setCapacity(node, NodeCapacity.tainted("gpu")));
+
+    requireWait("taints");
+  }
+
+  @Test
+  void theUserCanOverrideTheCheck() {
+    kubernetes.nodes().forEach(node -> kubernetes.cordon(node, true));
+    requireWait("cordoned");
+
+    cluster.edit(spec -> spec.preflight(false)).advance(WHILE);
+
+    assertThat(cluster.podUids())
+        .containsOnlyOnce(original.getFirst())
+        .doesNotContain(original.getLast());
+  }
+
+  @Test
+  void oracleDetectsARefusalThatIsIgnored() {
+    Scenario scenario =
+        Scenario.of(Scenario.Profile.POLICIES, 1)
+            .withChoices(
+                ChoiceScript.NONE
+                    .setting("policy", "restriction", "QUOTA_REQUIRES_LIMITS")
+                    .setting("policy", "change", "RESTART")
+                    .setting("policy", "no preflight", "false")
+                    .setting("policy", "begins during the change", "false")
+                    .setting("policy", "lasts", "PT2M"));
+
+    assertThat(Simulation.run(scenario.with(new EveryPodAdmitted())).violations())
+        .anyMatch(violation -> violation.oracle().equals("SuccessorOracle"));
+  }
+
+  private void requestRestart() {
+    cluster.edit(spec -> spec.operation("PodRestart", "all")).advance(WHILE);
+  }
+
+  private void requireWait(String quote) {
+    requestRestart();
+
+    assertThat(cluster.podUids()).isEqualTo(original);
+    Problem wait = cluster.status().problem(Reason.SUCCESSOR_CANNOT_START).orElseThrow();
+    assertThat(wait.message()).contains(quote);
+    assertThat(wait.action()).contains("spec.lifecycle.preflight");
+    assertThat(cluster.events("RollingRestartDeferred")).hasSize(1);
+    long writes = cluster.apiWrites();
+    assertThat(cluster.advance(WHILE).apiWrites()).isEqualTo(writes);
+  }
+
+  private void requireRestart() {
+    cluster.await(() -> Collections.disjoint(cluster.podUids(), original)).awaitReady();
+    assertThat(cluster.records().lost()).isZero();
+  }
+
+  /** Hides every refusal of a dry run from the operator. */
+  private static final class EveryPodAdmitted implements InjectedBug {
+    @Override
+    public IoResponse onResponse(IoRequest call, IoResponse response) {
+      if (!(response instanceof IoResponse.SuccessorsChecked(SuccessorFacts facts))) {
+        return response;
+      }
+      SortedMap<String, PodAdmission> admissions = new TreeMap<>(facts.admissions());
+      admissions.replaceAll((_, _) -> new PodAdmission.Admitted());
+      return new IoResponse.SuccessorsChecked(new SuccessorFacts(admissions, facts.placement()));
+    }
+  }
+}

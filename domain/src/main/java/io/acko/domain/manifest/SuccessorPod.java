@@ -1,0 +1,73 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.RackStatefulSet;
+import java.util.stream.Stream;
+
+/**
+ * Builds the pod that the StatefulSet controller would create from the stored template, with the
+ * labels, host name and volumes that the controller adds (Kubernetes 1.34).
+ */
+public final class SuccessorPod {
+  private SuccessorPod() {}
+
+  /** Returns the Pod object. The StatefulSet's replica count must include the pod. */
+  public static JsonObject of(RackStatefulSet set, String pod, String namespace) {
+    JsonObject spec = set.object().body().map("spec");
+    JsonObject template = spec.map("template");
+    JsonObject identity =
+        JsonObject.build()
+            .put("name", pod)
+            .put("generateName", set.name() + "-")
+            .put("namespace", namespace)
+            .put("labels", labels(set, pod))
+            .put("ownerReferences", JsonArray.of(owner(set)))
+            .build();
+    JsonObject additions =
+        JsonObject.build()
+            .put("hostname", pod)
+            .putText("subdomain", spec.text("serviceName"))
+            .put("volumes", volumes(set, pod, template.map("spec")))
+            .build();
+    return JsonObject.build()
+        .put("apiVersion", "v1")
+        .put("kind", "Pod")
+        .put("metadata", template.map("metadata").overlaidBy(identity))
+        .put("spec", template.map("spec").overlaidBy(additions))
+        .build();
+  }
+
+  private static JsonObject labels(RackStatefulSet set, String pod) {
+    return JsonObject.build()
+        .put("statefulset.kubernetes.io/pod-name", pod)
+        .put("apps.kubernetes.io/pod-index", String.valueOf(set.pods().indexOf(pod)))
+        .putText("controller-revision-hash", set.object().body().text("status", "updateRevision"))
+        .build();
+  }
+
+  /** It omits {@code blockOwnerDeletion}, for which the operator would need another permission. */
+  private static JsonObject owner(RackStatefulSet set) {
+    return JsonObject.build()
+        .put("apiVersion", ObjectKind.STATEFUL_SET.apiVersion())
+        .put("kind", ObjectKind.STATEFUL_SET.kind())
+        .put("name", set.name())
+        .put("uid", set.object().uid().text())
+        .put("controller", true)
+        .build();
+  }
+
+  private static JsonArray volumes(RackStatefulSet set, String pod, JsonObject podSpec) {
+    Stream<JsonObject> claims =
+        set.pvcTemplateNames()
+            .map(
+                volume ->
+                    JsonObject.of("name", volume)
+                        .with(
+                            "persistentVolumeClaim",
+                            JsonObject.of("claimName", ObjectNames.pvc(volume, pod).name())));
+    return JsonArray.of(Stream.concat(claims, podSpec.objects("volumes")).toList());
+  }
+}

@@ -1,0 +1,228 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.failure.RejectionAdvice;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.SchedulingConstraints;
+import io.acko.domain.manifest.SuccessorPod;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.SuccessorFacts;
+import io.acko.domain.observation.SuccessorQuery;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.WaitReason;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Answers one question before the operator stops a running server: would the pod's successor be
+ * admitted, and could it be scheduled?
+ *
+ * <p>A quota, an admission policy or a Kubernetes node can have changed since the pod was created.
+ * The pod then keeps running, but Kubernetes would not start it again. The API server answers for
+ * admission, in a dry run of the real pod. {@link PodPlacement} answers for scheduling.
+ *
+ * <p>The answer can be wrong. A policy may treat the operator and the StatefulSet controller
+ * differently, and an autoscaler adds a Kubernetes node only once a pod is Pending. For that reason
+ * {@code spec.lifecycle.preflight: false} switches the check off.
+ */
+public final class SuccessorCheck {
+  /** Ends every advice of a wait that the user can override. */
+  private static final String OVERRIDE =
+      "to restart the pod without this check, set spec.lifecycle.preflight to false";
+
+  /** No watch event reports a change of a quota, a policy or a Kubernetes node. */
+  private static final Duration RECHECK = Duration.ofSeconds(30);
+
+  private SuccessorCheck() {}
+
+  /**
+   * Returns what must be asked before the decision is carried out; empty if it restarts no running
+   * pod, or was made with the answer. The question is asked twice for each restart: before it is
+   * recorded, and just before the pod is deleted.
+   */
+  public static Optional<SuccessorQuery> query(ReconcileDecision decision) {
+    ObservedCluster observed = decision.observed();
+    if (observed.kubernetes().successors().isPresent()) {
+      return Optional.empty();
+    }
+    boolean removesPod = decision.plan().steps().stream().anyMatch(WriteStep::removesPod);
+    Optional<Disruption> stored = observed.storedState().journal().recorded();
+    return decision
+        .stateAlways()
+        .journal()
+        .recorded()
+        .filter(next -> applies(observed, next.type()))
+        .filter(next -> removesPod || stored.filter(next::isSameAs).isEmpty())
+        .map(next -> query(observed, List.copyOf(next.pods().keySet())));
+  }
+
+  private static SuccessorQuery query(ObservedCluster observed, List<String> pods) {
+    SortedMap<String, JsonObject> successors = new TreeMap<>();
+    String namespace = observed.resource().key().namespace();
+    for (String pod : pods) {
+      successors.put(pod, SuccessorPod.of(statefulSet(observed, pod), pod, namespace));
+    }
+    return new SuccessorQuery(
+        successors, withPlacementOf(pods, UnwatchedResourceQuery.NOTHING, observed));
+  }
+
+  /** Adds what {@link #moveObstacle} needs for the pods that are on blocked Kubernetes nodes. */
+  public static UnwatchedResourceQuery addTo(
+      UnwatchedResourceQuery query, ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    if (resource.deleting() || resource.spec().paused()) {
+      return query;
+    }
+    List<String> blocked =
+        observed.pods().stream()
+            .filter(pod -> pod.isOnAnyNodeOf(resource.spec().blockedNodes()))
+            .map(ObservedPod::name)
+            .filter(pod -> RackTopology.of(observed).forPod(pod).isPresent())
+            .toList();
+    return blocked.isEmpty() ? query : withPlacementOf(blocked, query, observed);
+  }
+
+  private static UnwatchedResourceQuery withPlacementOf(
+      List<String> pods, UnwatchedResourceQuery query, ObservedCluster observed) {
+    return PodPlacement.addTo(
+        query,
+        observed,
+        pods,
+        pods.stream().map(pod -> template(statefulSet(observed, pod))).toList());
+  }
+
+  /**
+   * Returns why the disruption must wait for its successors. It is empty until the answer to {@link
+   * #query} is part of the observation, and the reconcile carries out no restart before that.
+   */
+  public static Optional<WaitReason> obstacle(
+      ObservedCluster observed, DisruptionRequest request, String description) {
+    Optional<SuccessorFacts> facts = observed.kubernetes().successors();
+    if (facts.isEmpty() || !applies(observed, request.type())) {
+      return Optional.empty();
+    }
+    return request.pods().stream()
+        .flatMap(pod -> obstacle(observed, facts.get(), pod).stream())
+        .findFirst()
+        .map(
+            cause ->
+                new Problem(
+                        cause.reason(),
+                        cause.subject(),
+                        description + " is waiting: " + cause.message())
+                    .withAction(cause.action()))
+        .map(problem -> new WaitReason(problem, Optional.of(RECHECK)));
+  }
+
+  /** A repair replaces a pod that is already broken. Other disruptions have no successor. */
+  private static boolean applies(ObservedCluster observed, DisruptionType type) {
+    return type instanceof DisruptionType.Restart && observed.resource().lifecycle().hasPreflight();
+  }
+
+  private static Optional<Problem> obstacle(
+      ObservedCluster cluster, SuccessorFacts facts, String pod) {
+    ObservedCluster observed = cluster.withUnwatched(facts.placement());
+    PodAdmission admission =
+        facts.admissions().getOrDefault(pod, new PodAdmission.Unknown("it was not checked yet"));
+    Reading<PodPlacement> placement = placement(observed, pod);
+    return switch (admission) {
+      case PodAdmission.Unknown(String why) -> Optional.of(unknown(pod, why));
+      case PodAdmission.Refused(Failure failure) when !isOnlyCountedTwice(placement, failure) ->
+          Optional.of(refused(pod, failure));
+      case PodAdmission.Refused _, PodAdmission.Admitted _ ->
+          switch (placement) {
+            case Reading.Unknown<PodPlacement>(String why) -> Optional.of(unknown(pod, why));
+            case Reading.Known<PodPlacement>(PodPlacement known) ->
+                known.obstacle().map(why -> unschedulable(pod, why));
+          };
+    };
+  }
+
+  /**
+   * In the dry run a quota counts both the pod and its successor, but they never exist together.
+   */
+  private static boolean isOnlyCountedTwice(Reading<PodPlacement> placement, Failure failure) {
+    return failure.reason() == FailureReason.QUOTA_EXCEEDED
+        && !placement.map(one -> QuotaCheck.admitsSuccessor(one, failure.message())).is(false);
+  }
+
+  private static Problem refused(String pod, Failure failure) {
+    String advice =
+        RejectionAdvice.of(failure.reason()).orElse("correct the cause that the message names");
+    return new Problem(
+            Reason.SUCCESSOR_CANNOT_START,
+            pod,
+            "the API server would refuse to create " + pod + " again: " + failure.message())
+        .withAction(advice + "; " + OVERRIDE);
+  }
+
+  private static Problem unschedulable(String pod, String why) {
+    return new Problem(
+            Reason.SUCCESSOR_CANNOT_START, pod, pod + " could not be scheduled again: " + why)
+        .withAction("provide such a Kubernetes node; " + OVERRIDE);
+  }
+
+  private static Problem unknown(String pod, String why) {
+    return new Problem(
+        Reason.SUCCESSOR_UNKNOWN,
+        pod,
+        "it is unknown whether " + pod + " could start again: " + why);
+  }
+
+  /**
+   * Returns why a pod cannot leave its blocked Kubernetes node; empty if it can.
+   *
+   * <p>If the pod's server is down anyway, or the user has switched the check off, only the volumes
+   * count. No autoscaler can add a Kubernetes node that reaches a local volume.
+   */
+  public static Optional<String> moveObstacle(ObservedCluster observed, ObservedPod pod) {
+    boolean checksAll =
+        observed.resource().lifecycle().hasPreflight() && !pod.server().isKnownToBeDown();
+    return switch (placement(observed, pod.name())) {
+      case Reading.Unknown<PodPlacement>(String why) ->
+          Optional.of("it is unknown where the pod could run: " + why);
+      case Reading.Known<PodPlacement>(PodPlacement known) ->
+          known
+              .pinningVolume()
+              .map(
+                  pvc ->
+                      pvc
+                          + ". Once the other Aerospike nodes hold all its records, delete the PVC and then the pod")
+              .or(() -> checksAll ? known.obstacle() : Optional.empty());
+    };
+  }
+
+  private static Reading<PodPlacement> placement(ObservedCluster observed, String pod) {
+    RackStatefulSet set = statefulSet(observed, pod);
+    return observed
+        .unwatched()
+        .scheduling()
+        .orElse(new Reading.Unknown<>("the Kubernetes nodes were not read"))
+        .map(facts -> PodPlacement.ofSuccessor(observed, facts, set, pod));
+  }
+
+  static SchedulingConstraints template(RackStatefulSet set) {
+    return SchedulingConstraints.read(set.object().body().map("spec").map("template").map("spec"));
+  }
+
+  private static RackStatefulSet statefulSet(ObservedCluster observed, String pod) {
+    return RackTopology.of(observed).forPod(pod).orElseThrow();
+  }
+}
