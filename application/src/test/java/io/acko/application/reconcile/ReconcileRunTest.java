@@ -178,10 +178,12 @@ class ReconcileRunTest {
         .startsWith(
             IoRequest.Observe.class,
             IoRequest.ReadNodes.class,
+            IoRequest.CheckSuccessors.class,
+            IoRequest.ReadNodes.class,
             IoRequest.VerifyVersions.class,
             IoRequest.UpdateStatus.class,
             IoRequest.Write.class);
-    assertThat(((IoRequest.Write) asked.get(4)).step().disrupts()).isTrue();
+    assertThat(((IoRequest.Write) asked.get(6)).step().disrupts()).isTrue();
     assertThat(memory.guard().statusUncertain()).isFalse();
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
@@ -189,6 +191,8 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .startsWith(
             IoRequest.Observe.class,
+            IoRequest.ReadNodes.class,
+            IoRequest.CheckSuccessors.class,
             IoRequest.ReadNodes.class,
             IoRequest.VerifyVersions.class,
             IoRequest.Write.class);

@@ -7,11 +7,10 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.state.topology.RemovedMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -179,15 +178,13 @@ final class PodChecks {
 
   /** The members of a deleted StatefulSet are in no topology, but may hold the only replicas. */
   private static List<String> deletedRacks(SafetyContext context) {
-    Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
-    if (stable.isEmpty()) {
+    if (context.operatorState().disruption().lastStable().isEmpty()) {
       return List.of();
     }
     ObjectNames names = context.observed().names();
-    return context.spec().racks().stream()
-        .map(Rack::id)
-        .filter(rack -> context.topology().forRack(rack).isEmpty())
-        .filter(rack -> stable.get().pods().containsKey(names.pod(rack, 0)))
+    return RemovedMembers.of(context.observed()).stream()
+        .filter(RemovedMembers::deleted)
+        .map(RemovedMembers::rack)
         .map(rack -> "StatefulSet " + names.statefulSet(rack).name() + " was deleted with its pods")
         .toList();
   }

@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -36,6 +37,9 @@ import java.util.stream.Stream;
  */
 public final class RepairPolicy {
   private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  /** A pod whose server container has not started after this time counts as unable to start. */
+  private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
   private RepairPolicy() {}
 
@@ -90,13 +94,11 @@ public final class RepairPolicy {
     if (!isRepairable(context)) {
       return new PolicyResult.InSync();
     }
-    if (context.resource().isSpecAccepted()) {
-      return restoresAppliedSpec(context)
-          ? PolicyResult.waitFor(
-              Reason.RESTORING_PODS,
-              "The last attempt to apply the spec has failed, so the missing pods start with the previous spec first",
-              RECHECK)
-          : new PolicyResult.InSync();
+    if (hasFailed(context) && restoresAppliedSpec(context.withLastValidSpec())) {
+      return PolicyResult.waitFor(
+          Reason.RESTORING_PODS,
+          "The last attempt to apply the spec has failed, so the missing pods start with the previous spec first",
+          RECHECK);
     }
     return awaitsStatefulSet(context)
         ? PolicyResult.waitFor(
@@ -109,7 +111,9 @@ public final class RepairPolicy {
 
   /**
    * The preflight and the checks for data loss compare a new spec with the StatefulSets. Without
-   * one, all of its pods would start with a spec that nothing has checked.
+   * one, all of its pods would start with a spec that nothing has checked. The spec also cannot
+   * restore a rack that it no longer lists, although that rack may still hold the only copy of a
+   * record.
    */
   private static boolean awaitsStatefulSet(ReconcileContext context) {
     boolean isOverridden =
@@ -120,7 +124,11 @@ public final class RepairPolicy {
     }
     ObservedCluster accepted = context.observed().withLastValidSpec();
     return RemovedMembers.of(accepted).stream()
-        .filter(removed -> removed.deleted() && context.spec().rack(removed.rack()).isPresent())
+        .filter(RemovedMembers::deleted)
+        .filter(
+            removed ->
+                !context.resource().isSpecAccepted()
+                    || context.spec().rack(removed.rack()).isEmpty())
         .anyMatch(
             removed ->
                 ScaleUpCalculator.formerReplicas(accepted, accepted.resource().rack(removed.rack()))
@@ -129,9 +137,6 @@ public final class RepairPolicy {
 
   /** If the failed spec were written again too early, all restored pods would start with it. */
   private static boolean restoresAppliedSpec(ReconcileContext accepted) {
-    if (!hasFailed(accepted)) {
-      return false;
-    }
     ReconcileContext source = source(accepted);
     return RemovedMembers.of(source.observed()).stream().anyMatch(one -> reverts(accepted, one))
         || accepted.topology().statefulSets().stream()
@@ -149,7 +154,16 @@ public final class RepairPolicy {
               .filter(problem -> set.pods().contains(problem.subject()))
               .noneMatch(Problem::needsPerson);
     }
-    return !pod.get().isServerStarted() && pod.get().problem().isEmpty();
+    if (pod.get().terminating()) {
+      // Its replacement is still to start, unless its Kubernetes node is lost and it never ends.
+      return pod.get().server() != ServerContainerState.UNKNOWN;
+    }
+    return !pod.get().isServerStarted()
+        && pod.get().problem().isEmpty()
+        && pod.get()
+            .creationTime()
+            .filter(created -> context.now().isAfter(created.plus(LONGEST_START)))
+            .isEmpty();
   }
 
   /** A hibernated cluster has no pods to restore, and a resume is a change of the spec. */

@@ -65,7 +65,7 @@ public record RackStatefulSet(
         stored.hibernation().isPresent() ? 0 : stableReplicas(name, stored));
   }
 
-  private static int stableReplicas(String name, PersistedOperatorState stored) {
+  static int stableReplicas(String name, PersistedOperatorState stored) {
     int members = stored.disruption().lastStable().map(one -> one.replicasOf(name)).orElse(0);
     for (Disruption entry : stored.journal().entries()) {
       if (entry.type() instanceof DisruptionType.ScaleDown(String set, int before, var _)

@@ -2,10 +2,9 @@ package io.acko.domain.state.topology;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.PersistedOperatorState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -22,7 +21,10 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
     pods = List.copyOf(pods);
   }
 
-  /** Returns one entry for each affected rack. A deleted rack counts only if the spec lists it. */
+  /**
+   * Returns one entry for each affected rack. A rack that the spec no longer lists counts too,
+   * until the operator has scaled its members down.
+   */
   public static List<RemovedMembers> of(ObservedCluster observed) {
     RackTopology topology = RackTopology.of(observed);
     List<RemovedMembers> all = new ArrayList<>();
@@ -32,19 +34,29 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
         all.add(new RemovedMembers(set.id(), pods, /* deleted= */ false));
       }
     }
-    for (Rack rack : observed.spec().racks()) {
-      if (topology.forRack(rack.id()).isPresent()) {
+    for (int rack : knownRacks(observed)) {
+      if (topology.forRack(rack).isPresent()) {
         continue;
       }
       List<String> pods =
-          IntStream.range(0, memberCount(observed, rack.id()))
-              .mapToObj(ordinal -> observed.names().pod(rack.id(), ordinal))
+          IntStream.range(0, memberCount(observed, rack))
+              .mapToObj(ordinal -> observed.names().pod(rack, ordinal))
               .toList();
       if (!pods.isEmpty()) {
-        all.add(new RemovedMembers(rack.id(), pods, /* deleted= */ true));
+        all.add(new RemovedMembers(rack, pods, /* deleted= */ true));
       }
     }
     return all;
+  }
+
+  private static List<Integer> knownRacks(ObservedCluster observed) {
+    return observed
+        .resource()
+        .desiredAndAppliedSpecs()
+        .flatMap(spec -> spec.racks().stream())
+        .map(Rack::id)
+        .distinct()
+        .toList();
   }
 
   /**
@@ -52,10 +64,15 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
    * status that the Go operator wrote names no members, so the size of the applied spec stands in.
    */
   public static int memberCount(ObservedCluster observed, int rack) {
-    Optional<StableClusterSnapshot> stable = observed.storedState().disruption().lastStable();
-    if (stable.isPresent()) {
-      return stable.get().replicasOf(observed.names().statefulSet(rack).name());
+    PersistedOperatorState stored = observed.storedState();
+    if (stored.disruption().lastStable().isPresent()) {
+      return RackStatefulSet.stableReplicas(observed.names().statefulSet(rack).name(), stored);
     }
-    return observed.resource().appliedSpec().map(applied -> applied.sizeOf(rack)).orElse(0);
+    return observed
+        .spec()
+        .rack(rack)
+        .flatMap(_ -> observed.resource().appliedSpec())
+        .map(applied -> applied.sizeOf(rack))
+        .orElse(0);
   }
 }

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spec that cannot be applied does not stop the repair of what runs. */
 @SimulationTest
@@ -162,6 +163,34 @@ class RepairWhileBlockedTest {
     cluster.advance(WHILE);
 
     assertThat(readyImages()).hasSize(4).containsOnly(image);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restoresARackThatIsBeingRemoved(boolean breakerIsOpen) {
+    cluster.spec().racks(2).size(4).pvcs(true);
+    cluster.withoutWebhook().start().writeRecords(50).advance(Duration.ofMinutes(1));
+    cluster.edit(spec -> spec.racks(1)).await(() -> cluster.status().acceptedSpec().isPresent());
+    cluster.edit(spec -> spec.enterprise(breakerIsOpen)).advance(Duration.ofSeconds(2));
+
+    env.user().delete(Kinds.STATEFUL_SET, "demo-2");
+    cluster.advance(WHILE);
+    cluster.edit(spec -> spec.enterprise(false)).awaitReady();
+
+    assertThat(cluster.pods()).hasSize(4);
+    assertThat(cluster.records().lost()).isZero();
+  }
+
+  @Test
+  void anEditDuringTheRepairDoesNotStartAllPodsWithTheFailedSpec() {
+    String image = start();
+    cluster.edit(Block.FAILED_POD.edit).advance(WHILE);
+
+    env.user().delete(Kinds.STATEFUL_SET, STATEFUL_SET);
+    cluster.advance(Duration.ofSeconds(2));
+    cluster.edit(spec -> spec.protoFdMax(20_000)).advance(WHILE);
+
+    assertThat(readyImages()).hasSizeGreaterThanOrEqualTo(2).containsOnly(image);
   }
 
   @Test
