@@ -57,9 +57,8 @@ class RenderedScriptsTest {
   /** Not directives in the scripts, where they would change the objects in every cluster. */
   private static final List<Suppression> SUPPRESSIONS =
       List.of(
-          // These two are read through ${!name}.
+          // This one is read through ${!name}.
 
-          new Suppression("SC2034", "POD_IP=${BASH_REMATCH"),
           new Suppression("SC2034", "NODE_IP=${BASH_REMATCH"),
 
           // These variables are meant to be empty.

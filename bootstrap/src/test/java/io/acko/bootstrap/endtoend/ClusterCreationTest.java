@@ -94,7 +94,8 @@ class ClusterCreationTest {
                 .withName("memory-3-0-config")
                 .get()
                 .getData())
-        .containsOnlyKeys("aerospike.conf", "aerospike-init.sh", "config-hash");
+        .containsOnlyKeys(
+            "aerospike.conf", "aerospike-init.sh", "config-hash", "kubernetes-namespace");
     assertThat(
             rig.client
                 .policy()

@@ -13,13 +13,22 @@ final class InitContainerScript {
       ShellScript.load(InitContainerScript.class, "aerospike-init.sh")
           .render(
               Map.of(
-                  "POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES,
-                  "NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES,
-                  "TIMEOUT_SECONDS", StartupFiles.OPERATOR_TIMEOUT.toSeconds(),
-                  "ADMIN_PORT_VARIABLE", AdminPort.VARIABLE,
-                  "MEMBERS_KEY", StartupFiles.MEMBERS,
-                  "HASH_KEY", ConfigHash.KEY,
-                  "NODE_ID_FORMAT", AerospikeNodeId.FORMAT));
+                  "POD_ADDRESSES_KEY",
+                  StartupFiles.POD_ADDRESSES,
+                  "NODE_ADDRESSES_KEY",
+                  StartupFiles.NODE_ADDRESSES,
+                  "TIMEOUT_SECONDS",
+                  StartupFiles.OPERATOR_TIMEOUT.toSeconds(),
+                  "ADMIN_PORT_VARIABLE",
+                  AdminPort.VARIABLE,
+                  "NAMESPACE_KEY",
+                  StartupFiles.KUBERNETES_NAMESPACE,
+                  "MEMBERS_KEY",
+                  StartupFiles.MEMBERS,
+                  "HASH_KEY",
+                  ConfigHash.KEY,
+                  "NODE_ID_FORMAT",
+                  AerospikeNodeId.FORMAT));
 
   private InitContainerScript() {}
 }

@@ -50,7 +50,8 @@ public final class ServerProbes {
    * servers that may be running. A server is known not to run if its port refuses connections, or
    * if its name does not resolve while this pod's own name does. Opening a UDP socket only resolves
    * the name. The seeds come from the ConfigMap, because the server's own copy misses later
-   * scaling.
+   * scaling. The pod's own name comes from the seeds too if it is among them, because a pod that
+   * was copied from another Kubernetes namespace has the name of the original in its arguments.
    *
    * <p>The own name tests DNS only because it omits the cluster domain: the kubelet puts the fully
    * qualified name into {@code /etc/hosts}. A lookup that times out counts as no record, because

@@ -9,6 +9,12 @@ public final class StartupFiles {
   /** How long an init container waits for the operator before it uses these files. */
   public static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(20);
 
+  /**
+   * The Kubernetes namespace that the ConfigMap was written for. A pod in another one does not
+   * start its server; see {@link CopiedRack}.
+   */
+  public static final String KUBERNETES_NAMESPACE = "kubernetes-namespace";
+
   /** One line per pod: its name and the {@code PLACEHOLDER=value} pairs from its Service. */
   public static final String POD_ADDRESSES = "pod-addresses";
 

@@ -48,6 +48,7 @@ import io.acko.domain.policy.safety.MigrationHoldPolicy;
 import io.acko.domain.policy.safety.PdbPolicy;
 import io.acko.domain.policy.safety.SpecValidationPolicy;
 import io.acko.domain.policy.startup.AccessAddressPolicy;
+import io.acko.domain.policy.startup.CopiedPodPolicy;
 import io.acko.domain.policy.startup.ReadinessGatePolicy;
 import io.acko.domain.policy.startup.RefillPolicy;
 import io.acko.domain.policy.startup.ServerRejectionPolicy;
@@ -144,6 +145,7 @@ final class ReconcilePipeline {
 
   /** Lets pods start and keeps drains safe. Nothing blocks this phase (ADR 0060). */
   private static void protect(PlanBuilder plan) {
+    plan.addProtective(new CopiedPodPolicy());
     plan.addProtective(new VolumeInitPolicy());
     plan.addProtective(new RefillPolicy());
     plan.addProtective(new ReadinessGatePolicy());

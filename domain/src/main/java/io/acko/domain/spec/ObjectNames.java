@@ -51,6 +51,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** Pod annotation: the init or wipe command to run on its volumes before the server starts. */
   public static final String VOLUME_INIT_COMMAND = "acko.io/volume-init-command";
 
+  /** Pod annotation: the Kubernetes namespace from which its rack's ConfigMap was copied. */
+  public static final String COPIED_FROM = "acko.io/copied-from";
+
   public static final String CONFIG_HASH = "acko.io/config-hash";
 
   /** Pod annotation: the container run whose configuration was changed dynamically. */

@@ -2,6 +2,39 @@
 # Writes aerospike.conf for the server, with this pod's addresses and name filled in.
 set -euo pipefail
 
+# Prints the pod's Kubernetes namespace, or nothing if it is unknown. The pod's environment does
+# not have it, so it is read from the two files that the kubelet writes for name resolution.
+own_namespace() {
+  local key name
+  # On the pod network: "IP POD.SERVICE.NAMESPACE.svc.DOMAIN POD".
+  while read -r key name _; do
+    if [[ $key == "${POD_IP:-}" && $name =~ ^"${POD_NAME:-}"\.[^.]+\.([^.]+)\.svc\. ]]; then
+      echo "${BASH_REMATCH[1]}"
+      return
+    fi
+  done <<< "$(cat /etc/hosts 2>/dev/null || true)"
+  # With the cluster's DNS, also on the host network: "search NAMESPACE.svc.DOMAIN ...".
+  while read -r key name _; do
+    if [[ $key == search && $name =~ ^([^.]+)\.svc\. ]]; then
+      echo "${BASH_REMATCH[1]}"
+      return
+    fi
+  done <<< "$(cat /etc/resolv.conf 2>/dev/null || true)"
+}
+
+# A ConfigMap that was copied from another Kubernetes namespace has the seeds and the node IDs of
+# the original cluster. A server that started with it would break that cluster apart.
+# If the pod's namespace is unknown, the pod starts: without the cluster's search domains, it
+# cannot resolve the seeds either.
+namespace=$(own_namespace)
+while written_for=$(cat /configmap/__NAMESPACE_KEY__ 2>/dev/null) &&
+  [[ -n $namespace && $written_for != "$namespace" ]]; do
+  echo "aerospike-init: the configuration was written for the Kubernetes namespace $written_for;" \
+    "waiting for the operator to write one for $namespace"
+  sleep 2
+  SECONDS=0
+done
+
 # A new node that reached no member would form a cluster of its own and accept writes.
 reaches_cluster() {
   local members member

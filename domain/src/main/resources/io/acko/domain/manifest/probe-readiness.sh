@@ -32,7 +32,8 @@ info "cluster-stable:size=$size;ignore-migrations=false"
 [[ $value =~ ^[0-9A-F]+$ ]] || fail "the first migration has not ended"
 peers=()
 while read -r name host _; do
-  if [[ $name == mesh-seed-address-port && $host != "$self" ]]; then peers+=("$host"); fi
+  [[ $name == mesh-seed-address-port ]] || continue
+  if [[ $host == "$self" || $host == "$POD_NAME".*.svc ]]; then self=$host; else peers+=("$host"); fi
 done < "$conf" || exit 1
 if ((2 * size <= ${#peers[@]} + 1)); then
   check() {

@@ -44,6 +44,8 @@ class InitContainerScriptTest {
             .replace("operator_timeout=20", "operator_timeout=0")
             .replace("sleep 2", Files.exists(directory.resolve("boot_id")) ? "exit 0" : sleep)
             .replace("/usr/bin/asd --version", "echo Aerospike Community Edition build $BUILD")
+            .replace("/etc/hosts", directory + "/hosts")
+            .replace("/etc/resolv.conf", directory + "/resolv.conf")
             .replace("/advertised/", directory + "/")
             .replace("/etc/aerospike/", directory + "/out-"));
     Files.writeString(directory.resolve("in-aerospike.conf"), text);
@@ -175,6 +177,45 @@ class InitContainerScriptTest {
         JsonObject.ofTexts(Map.of("aerospike.conf", line + "\n", ConfigHash.KEY, SEAL));
     assertThat(output).isEqualTo(ConfigHash.in(data));
     assertThat(output.equals(REQUEST)).isEqualTo(ofTheDesiredSpec);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // On the pod network, the hosts file decides.
+    "10.0.0.7 demo-0-1.demo.copy.svc.cluster.local demo-0-1, '', false",
+    "10.0.0.7 demo-0-1.demo.shop.svc.example.org demo-0-1, search ci.svc.cluster.local, true",
+    "10.0.0.7 demo-0-1.demo.shop-2.svc.cluster.local demo-0-1, search shop.svc.local, false",
+    // On the host network, the hosts file is that of the Kubernetes node.
+    "10.0.0.7 node-1, search copy.svc.cluster.local svc.cluster.local cluster.local, false",
+    "10.0.0.7 node-1, search shop.svc.cluster.local svc.cluster.local cluster.local, true",
+    "10.0.0.8 demo-0-1.demo.shop.svc.cluster.local, search copy.svc.cluster.local, false",
+    // Without the cluster's DNS, the namespace is unknown, and no seed can be resolved.
+    "10.0.0.7 node-1, search example.org, true"
+  })
+  void startsOnlyWithConfigurationForItsKubernetesNamespace(
+      String hosts, String resolver, boolean starts) throws IOException, InterruptedException {
+    // With this file, the script ends instead of waiting.
+    Files.writeString(directory.resolve("boot_id"), "1");
+    Files.writeString(directory.resolve("in-" + StartupFiles.KUBERNETES_NAMESPACE), "shop");
+    Files.writeString(directory.resolve("hosts"), "127.0.0.1\tlocalhost\n" + hosts + "\n");
+    Files.writeString(directory.resolve("resolv.conf"), "nameserver 10.96.0.10\n" + resolver);
+
+    assertThat(filledIn("started", Map.of("POD_NAME", "demo-0-1", "POD_IP", "10.0.0.7")))
+        .contains(starts ? "started" : "was written for the Kubernetes namespace shop");
+  }
+
+  @Test
+  void copiedPodUsesTheFilesThatTheOperatorRewrites() throws IOException, InterruptedException {
+    Path namespace = directory.resolve("in-" + StartupFiles.KUBERNETES_NAMESPACE);
+    Path members = directory.resolve("in-" + StartupFiles.MEMBERS);
+    Files.writeString(namespace, "shop");
+    Files.writeString(members, "127.0.0.1/1\n");
+    Files.writeString(directory.resolve("resolv.conf"), "search copy.svc.cluster.local\n");
+    sleep =
+        "printf copy > %s; rm %s; echo own > %s"
+            .formatted(namespace, members, directory.resolve("in-aerospike.conf"));
+
+    assertThat(filledIn("original", Map.of("POD_NAME", "demo-0-1"))).isEqualTo("own\n");
   }
 
   @Test

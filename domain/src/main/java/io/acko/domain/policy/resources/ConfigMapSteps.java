@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.StartupFiles;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plans the writes of the racks' ConfigMaps. */
 final class ConfigMapSteps {
@@ -59,6 +61,10 @@ final class ConfigMapSteps {
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {
+      Optional<CopiedRack> copied = CopiedRack.of(context.observed(), rack.id());
+      if (copied.filter(CopiedRack::hasCopiedInstructions).isPresent()) {
+        continue; // The new ConfigMap would let the pods act on those instructions.
+      }
       Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));
       Optional<VolumeInitMarker> mark = VolumeInitMarker.of(owner, rack, set);
       Computation.ConfigMap configMap =
@@ -71,12 +77,25 @@ final class ConfigMapSteps {
               mark,
               backup.overlaidBy(SupersededStorage.annotations(context.observed(), rack)),
               startupFiles(context.observed(), rack.id(), mark)
+                  .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
                   .overlaidBy(refillDue)
                   .overlaidBy(members)
                   .overlaidBy(hold));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;
+  }
+
+  /**
+   * Empties the entries that describe a passing state of the original cluster. They may belong to
+   * the field manager of the tool that copied them, so an apply that only omitted them would keep
+   * them. Changing them makes the operator their owner, and its next apply removes them.
+   */
+  private static JsonObject emptiedEntries(CopiedRack rack) {
+    return JsonObject.ofTexts(
+        Stream.of(StartupFiles.MEMBERS, StartupFiles.REFILL_DUE, StartupFiles.MIGRATION_HOLD)
+            .filter(key -> rack.observed().configMapEntry(rack.id(), key).isPresent())
+            .collect(Collectors.toMap(key -> key, _ -> "")));
   }
 
   private static JsonObject startupFiles(
@@ -87,6 +106,7 @@ final class ConfigMapSteps {
             .map(RackStatefulSet::retainedPods)
             .orElse(List.of());
     return JsonObject.build()
+        .put(StartupFiles.KUBERNETES_NAMESPACE, observed.resource().key().namespace())
         .putText(
             StartupFiles.INITIALIZED_PODS,
             mark.map(one -> String.join("\n", InitializedPods.desired(observed, rack, pods, one))))

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.startup;
 
+import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -24,6 +25,7 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
     return PolicyResult.of(
         context.observed().pods().stream()
             .filter(ObservedPod::awaitsAddresses)
+            .filter(pod -> CopiedRack.awaitedBy(context.observed(), pod).isEmpty())
             .flatMap(pod -> addresses(context, pod).map(text -> annotate(pod, text)).stream())
             .toList());
   }

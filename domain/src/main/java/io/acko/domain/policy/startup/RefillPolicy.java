@@ -3,6 +3,7 @@ package io.acko.domain.policy.startup;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
@@ -34,7 +35,9 @@ public final class RefillPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     List<WriteStep> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {
-      if (pod.refill().isEmpty() || pod.terminating()) {
+      if (pod.refill().isEmpty()
+          || pod.terminating()
+          || CopiedRack.awaitedBy(context.observed(), pod).isPresent()) {
         continue;
       }
       ObservedRefill container = pod.refill().get();

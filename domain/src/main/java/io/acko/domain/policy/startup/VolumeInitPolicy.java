@@ -1,5 +1,6 @@
 package io.acko.domain.policy.startup;
 
+import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
@@ -48,7 +49,7 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
     RackTopology topology = context.topology();
     List<WriteStep> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {
-      if (!pod.terminating()) {
+      if (!pod.terminating() && CopiedRack.awaitedBy(context.observed(), pod).isEmpty()) {
         topology
             .forPod(pod.name())
             .ifPresent(set -> steps.addAll(prepare(context.observed(), pvcs, set, pod)));

@@ -30,6 +30,9 @@ final class RefillEvents {
 
   /** Returns the event for a command that a pod has received. */
   static Optional<ClusterEvent> of(WriteStep.Annotate command, ObservedCluster observed) {
+    if (command.value().isEmpty()) {
+      return Optional.empty(); // The command of a copied pod was cleared.
+    }
     DisruptionState state = observed.storedState().disruption();
     if (!command.value().equals(ObservedRefill.KEEP)) {
       return state

@@ -4,6 +4,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.RejectionAdvice;
 import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObjectLookup;
@@ -209,7 +210,21 @@ public final class PendingPods {
     if (isCured(observed, pod)) {
       return Optional.empty();
     }
-    return failure(pod, now).or(() -> pending(pod, now));
+    return failure(pod, now).or(() -> pending(pod, now)).or(() -> copied(pod, now));
+  }
+
+  private Optional<Problem> copied(ObservedPod pod, Instant now) {
+    return CopiedRack.awaitedBy(observed, pod)
+        .map(
+            rack ->
+                problem(
+                        Reason.POD_PENDING,
+                        pod.name(),
+                        "the server does not start, because ConfigMap %s was written for the Kubernetes namespace %s"
+                            .formatted(observed.names().configMap(rack.id()).name(), rack.origin()))
+                    .withAction(
+                        "wait until the operator has rewritten the ConfigMap; it does not do that while the cluster is paused or its spec is blocked")
+                    .withSeverity(severityOfWait(pod, now)));
   }
 
   private Optional<Problem> failure(ObservedPod pod, Instant now) {

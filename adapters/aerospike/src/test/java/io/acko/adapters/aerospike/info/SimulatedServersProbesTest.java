@@ -80,6 +80,15 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
     }
   }
 
+  /** The arguments of its probe name the original pod, which may no longer exist. */
+  @Test
+  void singlePodIsReadyInAnotherKubernetesNamespace() throws Exception {
+    try (WireServers servers = new WireServers()) {
+      assertThat(alone(servers).readiness(UNRESOLVABLE, List.of(UNRESOLVABLE + ".demo.copy.svc")))
+          .isEqualTo(SUCCESS);
+    }
+  }
+
   @Test
   void nodeIsNotReadyAloneWithoutDns() throws Exception {
     try (WireServers servers = new WireServers()) {

@@ -138,7 +138,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             .lines()
             .map(address -> address.substring(0, address.indexOf('.')))
             .toList();
-    return members.isEmpty()
+    return PodFiles.of(store, pod).text(StartupFiles.MEMBERS).isEmpty()
         || members.contains(pod.key().name())
         || members.stream()
             .flatMap(member -> server(pod.key().sibling(Kinds.POD, member)).stream())

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Simulates the init containers that wait for access addresses and for volume initialization. */
+/**
+ * Simulates the init containers that wait for the configuration, access addresses and volume
+ * initialization.
+ */
 final class InitContainers {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
@@ -23,13 +26,19 @@ final class InitContainers {
     this.store = store;
   }
 
+  /** Returns false while the pod's files were written for another Kubernetes namespace. */
+  boolean haveOwnConfiguration(StoredObject pod) {
+    return PodFiles.of(store, pod).text(StartupFiles.KUBERNETES_NAMESPACE).stream()
+        .allMatch(pod.key().namespace()::equals);
+  }
+
   /**
    * Returns whether the pod has all addresses that it needs.
    *
    * @param timedOut whether it has waited long enough to start without the operator
    */
   boolean haveAddresses(StoredObject pod, boolean timedOut) {
-    if (pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).isPresent()
+    if (PodFiles.annotatedAddresses(pod).isPresent()
         || pod.spec().list("volumes").maps().stream()
             .noneMatch(
                 one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)))) {

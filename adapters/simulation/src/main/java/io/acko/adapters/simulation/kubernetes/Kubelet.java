@@ -129,6 +129,11 @@ final class Kubelet implements StoreChange.Listener {
     living(seen)
         .ifPresent(
             pod -> {
+              if (!initContainers.haveOwnConfiguration(pod)) {
+                // The time that the pod waits for the operator's commands has not begun yet.
+                engine.after(INIT_POLL_INTERVAL, () -> initialize(pod, engine.now()));
+                return;
+              }
               boolean timedOut = !engine.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
               if (reachesCluster.test(pod)
                   && initContainers.haveAddresses(pod, timedOut)

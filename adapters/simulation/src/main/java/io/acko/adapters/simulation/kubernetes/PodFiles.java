@@ -5,6 +5,7 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,13 +46,18 @@ public final class PodFiles {
 
   /** Returns the access addresses in the pod's annotation, or else those that its files record. */
   public static String addresses(StoredObject pod, JsonObject files) {
-    return pod.annotation(ObjectNames.ADVERTISED_ADDRESSES)
+    return annotatedAddresses(pod)
         .orElseGet(
             () ->
                 Stream.concat(
                         pairs(files, StartupFiles.POD_ADDRESSES, pod.key().name()),
                         pairs(files, StartupFiles.NODE_ADDRESSES, pod.pod().node()))
                     .collect(Collectors.joining(" ")));
+  }
+
+  /** The init container cannot distinguish an empty annotation from a missing one. */
+  static Optional<String> annotatedAddresses(StoredObject pod) {
+    return pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).filter(text -> !text.isEmpty());
   }
 
   private static Stream<String> pairs(JsonObject files, String file, String name) {

@@ -8,9 +8,17 @@ import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Deletes pods that have an external address, an init method and the readiness gate. */
@@ -18,6 +26,9 @@ import org.junit.jupiter.api.Test;
 class RestartWithoutOperatorTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final String POD = "demo-0-1";
+  private static final ObjectKey CONFIG_MAP =
+      ObjectKey.of(SimulationEnvironment.CLUSTER)
+          .sibling(ObjectKind.CONFIG_MAP.kind(), "demo-0-config");
   private static final String CLUSTER =
       """
       apiVersion: acko.io/v1alpha1
@@ -108,6 +119,72 @@ class RestartWithoutOperatorTest {
 
     assertThat(cluster.env().user().pods()).filteredOn(pod -> pod.pod().ready()).hasSize(2);
     cluster.await(this::isReady);
+  }
+
+  @Test
+  void copiedPodsStartWithNothingThatWasMeantForTheOriginal() {
+    replaceWithCopies();
+
+    assertWaitsForOperator();
+
+    assertThat(cluster.env().aerospike().info(pod().key(), "service-clear-alt").orElseThrow())
+        .startsWith(pod().pod().node() + ".example:3");
+    assertThat(store().get(CONFIG_MAP).orElseThrow().body().map("data").entries())
+        .doesNotContainKeys(StartupFiles.MEMBERS, StartupFiles.REFILL_DUE);
+  }
+
+  @Test
+  void pausedCopyNamesTheKubernetesNamespaceOfItsConfiguration() {
+    replaceWithCopies();
+    setPaused(true);
+    cluster.startOperator();
+
+    cluster.advance(Duration.ofMinutes(3));
+
+    assertThat(pod().pod().running()).isFalse();
+    assertThat(cluster.status().toString())
+        .contains("ConfigMap demo-0-config was written for the Kubernetes namespace original");
+    setPaused(false);
+    cluster.await(this::isReady);
+    assertThat(records.lost()).isEmpty();
+  }
+
+  /** Leaves the objects as a restore from the Kubernetes namespace "original" would. */
+  private void replaceWithCopies() {
+    overlay(
+        CONFIG_MAP,
+        JsonObject.of(
+            "data",
+            JsonObject.ofTexts(
+                Map.of(
+                    StartupFiles.KUBERNETES_NAMESPACE, "original",
+                    StartupFiles.MEMBERS, "demo-0-1.demo.original.svc/3002\n",
+                    StartupFiles.REFILL_DUE, "true"))));
+    cluster.env().user().wipeStatus();
+    cluster.pods().forEach(pod -> cluster.deletePod(pod.name()));
+    cluster.advance(Duration.ofMinutes(2));
+    JsonObject instructions =
+        JsonObject.ofTexts(
+            Map.of(
+                ObjectNames.ADVERTISED_ADDRESSES,
+                "MY_ALTERNATE_ACCESS_ADDRESS=original.example MY_ALTERNATE_ACCESS_PORT=30001",
+                ObjectNames.VOLUME_INIT_COMMAND,
+                "prepare 1 data=deleteFiles"));
+    overlay(pod().key(), JsonObject.of("metadata", JsonObject.of("annotations", instructions)));
+  }
+
+  private void setPaused(boolean paused) {
+    overlay(
+        ObjectKey.of(SimulationEnvironment.CLUSTER),
+        JsonObject.of("spec", JsonObject.build().put("paused", paused).build()));
+  }
+
+  private void overlay(ObjectKey key, JsonObject fields) {
+    store().edit(StoreWriter.USER, key, WriteCondition.ANY, stored -> stored.overlaidBy(fields));
+  }
+
+  private ObjectStore store() {
+    return cluster.env().kubernetes().store();
   }
 
   private void assertWaitsForOperator() {

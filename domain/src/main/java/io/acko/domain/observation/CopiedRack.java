@@ -1,0 +1,56 @@
+package io.acko.domain.observation;
+
+import io.acko.domain.spec.ObjectNames;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A rack whose ConfigMap was copied from another Kubernetes namespace, for example by Velero.
+ *
+ * <p>The ConfigMap still refers to the original cluster, so the rack's pods wait in their first
+ * init container. Pods that were copied too still have the annotations with which the operator
+ * instructed the original pods. The operator first clears those annotations, and then rewrites the
+ * ConfigMap. It gives the pods no new instruction in between, so every instruction that it finds is
+ * a copied one.
+ *
+ * @param origin the Kubernetes namespace that the ConfigMap was written for
+ */
+public record CopiedRack(ObservedCluster observed, int id, String origin) {
+
+  /** Returns the rack if its ConfigMap names another Kubernetes namespace than the cluster's. */
+  public static Optional<CopiedRack> of(ObservedCluster observed, int rack) {
+    return observed
+        .configMapEntry(rack, StartupFiles.KUBERNETES_NAMESPACE)
+        .filter(namespace -> !namespace.equals(observed.resource().key().namespace()))
+        .map(origin -> new CopiedRack(observed, rack, origin));
+  }
+
+  /** Returns the pod's rack if the pod waits for the operator to rewrite the ConfigMap. */
+  public static Optional<CopiedRack> awaitedBy(ObservedCluster observed, ObservedPod pod) {
+    return of(observed, pod.rack()).filter(_ -> hasNotStarted(pod));
+  }
+
+  /** Returns whether a waiting pod of the rack still has a copied instruction. */
+  public boolean hasCopiedInstructions() {
+    return observed.pods().stream()
+        .anyMatch(pod -> pod.rack() == id && hasNotStarted(pod) && instruction(pod).isPresent());
+  }
+
+  /** Returns the first annotation of the pod that has an instruction for an init container. */
+  public static Optional<String> instruction(ObservedPod pod) {
+    return Stream.of(
+            pod.network().advertisedAddresses().map(_ -> ObjectNames.ADVERTISED_ADDRESSES),
+            pod.volumes()
+                .filter(volumes -> !volumes.command().isEmpty())
+                .map(_ -> ObjectNames.VOLUME_INIT_COMMAND),
+            pod.refill()
+                .filter(refill -> !refill.command().isEmpty())
+                .map(_ -> ObjectNames.REFILL_COMMAND))
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private static boolean hasNotStarted(ObservedPod pod) {
+    return pod.server() == ServerContainerState.ABSENT && !pod.terminating();
+  }
+}
