@@ -206,7 +206,7 @@ public final class RepairPolicy {
    * node that started with the previous factors could not join them.
    */
   private static SortedMap<String, Integer> presentFactors(ReconcileContext source) {
-    SortedMap<String, Integer> factors = new TreeMap<>();
+    TreeMap<String, Integer> factors = new TreeMap<>();
     for (Rack rack : source.spec().racks()) {
       source
           .owned(source.names().configMap(rack.id()))
