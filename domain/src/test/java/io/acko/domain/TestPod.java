@@ -13,6 +13,7 @@ import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds an {@link ObservedPod} for tests. */
@@ -79,7 +80,8 @@ public final class TestPod {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            Map.of()));
   }
 
   public TestPod uid(Uid value) {
@@ -225,6 +227,7 @@ public final class TestPod {
         volumes,
         refill,
         migrationHold,
-        creationTime);
+        creationTime,
+        Map.of());
   }
 }

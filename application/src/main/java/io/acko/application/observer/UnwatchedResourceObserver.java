@@ -8,6 +8,7 @@ import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.policy.preflight.SchedulingCheck;
 import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.topology.PendingPods;
 
 /** Adds the unwatched resources (Nodes, PVs, Events, Prometheus objects) that a reconcile needs. */
@@ -31,6 +32,10 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
             SuccessorCheck.addTo(
                 new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster)), cluster),
             cluster);
+    if (!cluster.pods().isEmpty()) {
+      // The status names a second PDB, which would block the eviction of these pods.
+      query = query.withSelectorsOf(ObjectKind.POD_DISRUPTION_BUDGET);
+    }
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

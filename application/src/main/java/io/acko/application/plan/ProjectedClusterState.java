@@ -16,6 +16,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -104,7 +105,8 @@ public final class ProjectedClusterState {
         /* volumes= */ Optional.empty(),
         /* refill= */ Optional.empty(),
         /* migrationHold= */ Optional.empty(),
-        /* creationTime= */ Optional.empty());
+        /* creationTime= */ Optional.empty(),
+        /* labels= */ Map.of());
   }
 
   private static ObservedCluster without(ObservedCluster cluster, ObjectRef target) {

@@ -19,6 +19,7 @@ import io.acko.domain.observation.ServiceState;
 import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.MetadataPatch;
+import io.acko.domain.plan.PdbClosing;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
@@ -211,7 +212,7 @@ public final class ReconcileRun {
     Optional<String> noQuota = DryRun.preflightQuotaRejection(rejections);
     return noQuota.isPresent()
         ? plan(cluster.withPreflightQuotaRejection(noQuota.get()), requested, answered)
-        : verify(withoutRejected(decision, rejections));
+        : verify(withPdbClosing(withoutRejected(decision, rejections)));
   }
 
   private List<IoResponse.Rejection> dryRun(ReconcileDecision decision) {
@@ -220,6 +221,19 @@ public final class ReconcileRun {
     return objects.isEmpty()
         ? List.of()
         : call(request, IoResponse.DryRunCompleted.class).rejections();
+  }
+
+  private ReconcileDecision withPdbClosing(ReconcileDecision decision) {
+    Optional<WriteStep.Apply> closed = planner.closedPdbToDryRun(decision);
+    if (closed.isEmpty()) {
+      return decision;
+    }
+    IoRequest request = new IoRequest.DryRunApply(resource(decision), List.of(closed.get()));
+    Optional<Failure> failure =
+        call(request, IoResponse.DryRunCompleted.class).rejections().stream()
+            .map(IoResponse.Rejection::failure)
+            .findFirst();
+    return decision.withPdbClosing(PdbClosing.ofDryRun(failure));
   }
 
   private ReconcileDecision withoutRejected(

@@ -61,6 +61,7 @@ class ReconcileRunTest {
         .containsExactly(
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
+            IoRequest.DryRunApply.class, // the closed PDB
             IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.Write.class,
@@ -79,6 +80,7 @@ class ReconcileRunTest {
         .containsExactly(
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
+            IoRequest.DryRunApply.class, // the closed PDB
             IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.Write.class,
@@ -265,6 +267,7 @@ class ReconcileRunTest {
         .containsExactly(
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
+            IoRequest.DryRunApply.class, // the closed PDB
             IoRequest.VerifyVersions.class,
             IoRequest.UpdateStatus.class);
   }

@@ -50,17 +50,22 @@ class ClusterCreationTest {
       assertThat(writes).describedAs("%s", writes).hasSizeLessThanOrEqualTo(WRITES_TO_CREATE);
       assertThat(rig.requests(begin))
           .filteredOn(AuditEntry::dryRun)
-          .describedAs("one dry run per object before the first write")
+          .describedAs("one dry run per object before the first write, and one of the closed PDB")
           .extracting(AuditEntry::resource)
           .containsExactlyInAnyOrder(
-              "services", "configmaps", "statefulsets", "poddisruptionbudgets");
+              "services",
+              "configmaps",
+              "statefulsets",
+              "poddisruptionbudgets",
+              "poddisruptionbudgets");
       assertThat(rig.requests(begin).stream().dropWhile(entry -> !entry.dryRun()))
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
           .describedAs("reads after API discovery and the informers' initial lists")
           .filteredOn(entry -> !entry.verb().equals("watch") && !explainsPendingPod(entry))
-          // For the zones of the pods.
+          // For the zones of the pods, and for a second PDB, which is repeated after 30 seconds.
           .extracting(entry -> entry.verb() + " " + entry.resource())
-          .containsExactly("list nodes");
+          .containsOnlyOnce("list nodes")
+          .containsOnly("list nodes", "list poddisruptionbudgets");
 
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
       IdleAssertions.advance(rig, 10);

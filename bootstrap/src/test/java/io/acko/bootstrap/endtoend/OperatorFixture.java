@@ -352,7 +352,7 @@ final class OperatorFixture implements AutoCloseable {
             .withName(name + "-pdb")
             .get();
     return budget != null
-        && !new IntOrString(0).equals(budget.getSpec().getMaxUnavailable())
+        && !new IntOrString("0%").equals(budget.getSpec().getMaxUnavailable())
         && !new IntOrString("100%").equals(budget.getSpec().getMinAvailable());
   }
 

@@ -14,7 +14,14 @@ public final class PdbManifest {
   private static final String MAX = "maxUnavailable";
   private static final String MIN = "minAvailable";
   private static final String UNREADY_PODS = "unhealthyPodEvictionPolicy";
-  private static final JsonValue NONE = JsonValue.of(0);
+  private static final JsonValue ZERO = JsonValue.of(0);
+
+  /**
+   * Kubernetes treats this like the number 0. Gatekeeper's stock policy denies only the number (ADR
+   * 0027).
+   */
+  private static final JsonValue NONE = JsonValue.of("0%");
+
   private static final JsonValue ALL = JsonValue.of("100%");
 
   private PdbManifest() {}
@@ -28,7 +35,7 @@ public final class PdbManifest {
 
   /** Returns whether a PDB, given as the whole object, allows no eviction of a ready pod. */
   public static boolean blocksEvictions(JsonObject pdb) {
-    return pdb.at("spec", MAX).equals(Optional.of(NONE))
+    return pdb.at("spec", MAX).filter(most -> most.equals(NONE) || most.equals(ZERO)).isPresent()
         || pdb.at("spec", MIN).equals(Optional.of(ALL));
   }
 
@@ -62,10 +69,11 @@ public final class PdbManifest {
   /**
    * The desired PDB.
    *
-   * @param maxUnavailable a number or a percentage; 0 blocks all evictions
+   * @param maxUnavailable a number or a percentage; 0 blocks all evictions, and is written as 0%
    */
   public static Manifest of(ClusterResource owner, JsonValue maxUnavailable) {
-    return build(owner, JsonObject.build().put(MAX, maxUnavailable));
+    return build(
+        owner, JsonObject.build().put(MAX, maxUnavailable.equals(ZERO) ? NONE : maxUnavailable));
   }
 
   private static Manifest build(ClusterResource owner, JsonObjectBuilder spec) {

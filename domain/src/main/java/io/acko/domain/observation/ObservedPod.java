@@ -8,6 +8,7 @@ import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,10 +36,15 @@ public record ObservedPod(
     Optional<ObservedVolumeInit> volumes,
     Optional<ObservedRefill> refill,
     Optional<Duration> migrationHold,
-    Optional<Instant> creationTime) {
+    Optional<Instant> creationTime,
+    Map<String, String> labels) {
 
   /** Stands for the run of a dynamic change that a restart of the container does not undo. */
   public static final String EVERY_RUN = "every";
+
+  public ObservedPod {
+    labels = Map.copyOf(labels);
+  }
 
   /**
    * What the pod was created from. The strings are compared with those of the desired revision; a
@@ -280,7 +286,8 @@ public record ObservedPod(
         volumes,
         refill,
         migrationHold,
-        creationTime);
+        creationTime,
+        labels);
   }
 
   /** Returns whether the server is ready but the readiness gate is not yet satisfied. */

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param stateAlways the state to persist whatever the outcome of the steps
  * @param stateOnSuccess the state to persist if every step succeeds
  * @param warnings the validation warnings for the spec
+ * @param pdbClosing the result of a dry run of the closed PDB, which only the status uses
  */
 public record ReconcileDecision(
     ObservedCluster observed,
@@ -35,10 +36,27 @@ public record ReconcileDecision(
     PersistedOperatorState stateAlways,
     PersistedOperatorState stateOnSuccess,
     List<ValidationFinding> warnings,
-    Instant at) {
+    Instant at,
+    PdbClosing pdbClosing) {
   public ReconcileDecision {
     events = List.copyOf(events);
     warnings = List.copyOf(warnings);
+  }
+
+  public ReconcileDecision withPdbClosing(PdbClosing result) {
+    return new ReconcileDecision(
+        observed,
+        mode,
+        specAccepted,
+        plan,
+        retries,
+        breaker,
+        events,
+        stateAlways,
+        stateOnSuccess,
+        warnings,
+        at,
+        result);
   }
 
   /** Returns whether the new state must not be derived from a stale cache. */

@@ -166,7 +166,8 @@ final class OutcomeEvaluator {
         decision.warnings(),
         retries,
         now,
-        cache);
+        cache,
+        PdbClosingCheck.result(decision, outcomes));
   }
 
   /** Returns the state to persist. A set-config command without an answer is not an attempt. */

@@ -15,12 +15,14 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.plan.PdbClosing;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteRetry;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
@@ -168,6 +170,11 @@ public final class ReconcilePlanner {
     return decision(context, inEffect, mode, evaluate(phases, context, inEffect, retries), breaker);
   }
 
+  /** Returns the closed PDB if this reconcile must find out whether a policy denies it. */
+  public Optional<WriteStep.Apply> closedPdbToDryRun(ReconcileDecision decision) {
+    return PdbClosingCheck.dryRun(decision);
+  }
+
   /** Derives the status, the events and the next reconcile from the outcomes of the steps. */
   public ReconcileResult complete(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
@@ -219,7 +226,8 @@ public final class ReconcilePlanner {
         always,
         results.stateOnSuccess().orElse(always),
         context.validation().warnings(),
-        context.now());
+        context.now(),
+        new PdbClosing.Unknown());
   }
 
   private CircuitBreakerDecision permit(ClusterResource resource, Instant now) {

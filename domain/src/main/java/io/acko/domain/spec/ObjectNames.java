@@ -233,6 +233,17 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
     return new ObjectRef(ObjectKind.POD_DISRUPTION_BUDGET, cluster.name() + "-pdb");
   }
 
+  /** Returns whether the object has the name of a PDB that the Go operator made for one rack. */
+  public boolean isRackPdb(ObjectRef ref) {
+    return ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET
+        && ref.name().matches(Pattern.quote(cluster.name()) + "-[0-9]+-pdb");
+  }
+
+  /** Returns whether the object has the name of a PDB that the operator writes or deletes. */
+  public boolean isOperatorPdb(ObjectRef ref) {
+    return ref.equals(disruptionBudget()) || isRackPdb(ref);
+  }
+
   /** Returns the Service through which the exporters are scraped. */
   public ObjectRef metricsService() {
     return new ObjectRef(ObjectKind.SERVICE, cluster.name() + "-metrics");

@@ -405,6 +405,16 @@ public enum Reason implements ApiEnum {
       Category.OTHER,
       "a write that protects the pods, such as a PDB update, fails, is throttled or has no effect",
       "fix the error in the message, and do not drain Kubernetes nodes until then"),
+  PDB_DENIED(
+      "PdbDenied",
+      Category.OTHER,
+      "an admission policy has denied the PDB that blocks evictions, which the operator needs for every restart and during migrations",
+      "have this PDB exempted from the policy, which costs no safety, and then set the annotation acko.io/force-reconcile=true; or set spec.disablePDB to true, after which nothing makes a drain wait, and two drains in a row can lose records"),
+  SEVERAL_PDBS(
+      "SeveralPdbs",
+      Category.OTHER,
+      "more than one PDB selects a pod, so Kubernetes refuses its eviction and no drain can finish",
+      "delete the other PDB, or change its selector, until only one selects the pods; keep the operator's PDB, because only it waits for migrations"),
   DISRUPTION_OVERDUE(
       "DisruptionOverdue",
       Category.OTHER,

@@ -248,8 +248,8 @@ class ProtectionTest {
         .isInstanceOfSatisfying(
             WriteStep.Apply.class,
             step ->
-                assertThat(step.manifest().body().map("spec").integer("maxUnavailable"))
-                    .contains(0));
+                assertThat(step.manifest().body().map("spec").text("maxUnavailable"))
+                    .contains("0%"));
   }
 
   @Test
@@ -335,7 +335,8 @@ class ProtectionTest {
   }
 
   private static int maxUnavailable(TestCluster cluster) {
-    return pdbSpec(cluster).integer("maxUnavailable").orElseThrow();
+    JsonObject spec = pdbSpec(cluster);
+    return spec.has("maxUnavailable", "0%") ? 0 : spec.integer("maxUnavailable").orElseThrow();
   }
 
   private static JsonObject pdbSpec(TestCluster cluster) {

@@ -14,13 +14,11 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
-import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackStatefulSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -74,10 +72,8 @@ public final class PdbPolicy implements ReconcilePolicy {
 
   /** ACKO's per-rack PDBs. Kubernetes does not evict a pod that two PDBs select. */
   private static Stream<ObservedObject> rackPdbs(ReconcileContext context) {
-    String pattern = Pattern.quote(context.names().cluster().name()) + "-[0-9]+-pdb";
     return context.observed().objects().keySet().stream()
-        .filter(ref -> ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET)
-        .filter(ref -> ref.name().matches(pattern))
+        .filter(context.names()::isRackPdb)
         .flatMap(ref -> context.owned(ref).stream());
   }
 
@@ -131,7 +127,7 @@ public final class PdbPolicy implements ReconcilePolicy {
       return PdbManifest.of(context.resource(), maxUnavailable);
     }
     // A PDB cannot have both fields, and an apply removes only one that no other manager owns.
-    // Changing its value to 0 first makes the operator the only owner.
+    // Changing its value to 0% first makes the operator the only owner.
     return evictions > 0 && (hasMin || budget.stream().allMatch(PdbPolicy::isClosed))
         ? PdbManifest.withMinAvailable(context.resource(), Math.max(0, pods - evictions))
         : PdbManifest.blocking(context.resource(), existing);

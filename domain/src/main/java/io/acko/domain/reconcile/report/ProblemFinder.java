@@ -45,6 +45,7 @@ final class ProblemFinder {
     all.addAll(DataProblems.of(input, pods, planned));
     all.addAll(health.serviceProblems());
     all.addAll(FeatureProblems.of(input));
+    all.addAll(PdbProblems.of(input));
     all.addAll(notes(input, health));
     all.addAll(DeletedPvcProblems.of(input));
     all.addAll(failedExpansions(input.observed()));

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.plan.PdbClosing;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteRetries;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
  * @param retries the writes that are backing off
+ * @param pdbClosing what the reconcile has learned about a policy against the closed PDB
  */
 public record StatusInput(
     ObservedCluster observed,
@@ -41,7 +43,8 @@ public record StatusInput(
     List<ValidationFinding> warnings,
     WriteRetries retries,
     Instant now,
-    ComputationCache cache) {
+    ComputationCache cache,
+    PdbClosing pdbClosing) {
   public StatusInput {
     warnings = List.copyOf(warnings);
   }

@@ -83,10 +83,10 @@ class PdbPolicyTest {
 
     cluster.reconcile();
 
-    assertThat(allowed(cluster)).as(what).contains("0");
+    assertThat(allowed(cluster)).as(what).contains("0%");
     cluster.later(Duration.ofHours(3));
     assertThat(budgets(cluster, Duration.ofMinutes(10))).as("no repeated write").isEmpty();
-    assertThat(allowed(cluster)).contains("0");
+    assertThat(allowed(cluster)).contains("0%");
   }
 
   @Test
@@ -103,7 +103,7 @@ class PdbPolicyTest {
       seen.add(allowed(cluster).orElseThrow());
     }
 
-    assertThat(seen).containsExactly("1", "1", "1", "0", "0", "0", "0", "0");
+    assertThat(seen).containsExactly("1", "1", "1", "0%", "0%", "0%", "0%", "0%");
     budgets(cluster, Duration.ofMinutes(3));
     assertThat(allowed(cluster)).contains("1");
   }
@@ -156,16 +156,16 @@ class PdbPolicyTest {
     TestCluster cluster = TestCluster.stable(5);
     cluster.pod("demo-0-4").terminating();
     cluster.reconcile();
-    assertThat(allowed(cluster)).as("one is leaving").contains("0");
+    assertThat(allowed(cluster)).as("one is leaving").contains("0%");
     cluster.addPod("demo-0-4", 0, NEW_KEY);
     cluster.joined(NEW_KEY);
     cluster.pod("demo-0-4").responses().set("statistics/migrate_partitions_remaining", "90");
     assertThat(budgets(cluster, Duration.ofMinutes(1))).isEmpty();
-    assertThat(allowed(cluster)).as("all ready, one still migrating").contains("0");
+    assertThat(allowed(cluster)).as("all ready, one still migrating").contains("0%");
 
     cluster.joined(NEW_KEY);
     cluster.reconcile();
-    assertThat(allowed(cluster)).as("stable once").contains("0");
+    assertThat(allowed(cluster)).as("stable once").contains("0%");
     assertThat(cluster.lastResult().requeue().at().orElseThrow())
         .isBeforeOrEqualTo(cluster.now().plusSeconds(5));
     cluster.later(Duration.ofSeconds(5));
@@ -187,7 +187,7 @@ class PdbPolicyTest {
       steps.forEach(step -> reported.add(word(step)));
       for (WriteStep step : steps) {
         if (step instanceof WriteStep.RestartPod one) {
-          assertThat(allowed(cluster)).contains("0");
+          assertThat(allowed(cluster)).contains("0%");
           taken++;
           String key = "A" + taken;
           cluster.addPod(one.pod(), 0, key);
@@ -198,7 +198,7 @@ class PdbPolicyTest {
     }
     assertThat(reported)
         .containsExactly(
-            "budget 0", "takes demo-0-2", "takes demo-0-1", "takes demo-0-0", "budget 1");
+            "budget 0%", "takes demo-0-2", "takes demo-0-1", "takes demo-0-0", "budget 1");
   }
 
   private static String word(WriteStep step) {
@@ -215,7 +215,7 @@ class PdbPolicyTest {
     TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(3)));
     cluster.reconcile();
     cluster.later(Duration.ofSeconds(1)).reconcile();
-    assertThat(allowed(cluster)).contains("0");
+    assertThat(allowed(cluster)).contains("0%");
 
     cluster.withSpec(TestCluster.spec(3));
     budgets(cluster, Duration.ofMinutes(1));
@@ -239,7 +239,7 @@ class PdbPolicyTest {
     report(cluster, "migrate_partitions_remaining", "7");
     cluster.withoutObject(budget());
     cluster.reconcile();
-    assertThat(allowed(cluster)).contains("0");
+    assertThat(allowed(cluster)).contains("0%");
   }
 
   @Test

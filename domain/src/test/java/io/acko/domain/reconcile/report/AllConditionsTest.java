@@ -16,6 +16,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.PdbClosing;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
@@ -476,7 +477,8 @@ class AllConditionsTest {
                 List.of(),
                 WriteRetries.NONE,
                 cluster.now(),
-                new ComputationCache()));
+                new ComputationCache(),
+                new PdbClosing.Unknown()));
   }
 
   private static Condition condition(ClusterStatus status, ConditionType type) {

@@ -16,6 +16,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.NodeInfoQuery;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.PdbClosing;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
@@ -188,6 +189,7 @@ class StatusCalculatorTest {
         List.of(),
         WriteRetries.NONE,
         Clusters.NOON.plus(later),
-        new ComputationCache());
+        new ComputationCache(),
+        new PdbClosing.Unknown());
   }
 }

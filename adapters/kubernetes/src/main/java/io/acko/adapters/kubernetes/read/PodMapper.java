@@ -57,7 +57,8 @@ public final class PodMapper {
         volumes(pod),
         refill(pod),
         annotation(meta, ObjectNames.MIGRATION_HOLD).map(ObservedPod::parseHold),
-        time(meta.getCreationTimestamp()));
+        time(meta.getCreationTimestamp()),
+        Objects.requireNonNullElse(meta.getLabels(), Map.of()));
   }
 
   private static ObservedPod.Revision revision(Pod pod) {

@@ -94,7 +94,8 @@ class PodMapperTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                Map.of("acko.io/rack", "2", "controller-revision-hash", "db-2-abc")));
   }
 
   @Test

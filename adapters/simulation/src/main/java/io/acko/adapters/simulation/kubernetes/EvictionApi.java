@@ -84,8 +84,13 @@ public final class EvictionApi {
 
   /** Returns whether a PDB allows no eviction of a ready pod, however many there are. */
   public static boolean blocksAll(StoredObject budget) {
-    return budget.spec().integer("maxUnavailable").equals(Optional.of(0))
-        || budget.spec().text("minAvailable").equals(Optional.of("100%"));
+    return blocksAll(budget.spec());
+  }
+
+  static boolean blocksAll(JsonObject spec) {
+    return spec.integer("maxUnavailable").equals(Optional.of(0))
+        || spec.text("maxUnavailable").equals(Optional.of("0%"))
+        || spec.text("minAvailable").equals(Optional.of("100%"));
   }
 
   /** Counts the replicas of the selected pods' StatefulSets, so a missing pod counts as well. */

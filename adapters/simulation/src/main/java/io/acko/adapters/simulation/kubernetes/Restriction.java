@@ -5,6 +5,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Quantity;
 import io.acko.domain.manifest.SchedulingConstraints;
+import io.acko.domain.spec.ObjectKind;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,12 @@ public record Restriction(Type type, String kind, int quota) {
     /** A webhook adds a container that mounts a volume which the pod does not have. */
     FAULTY_INJECTOR(List.of(Kinds.POD)),
     POLICY_DENIES(ANY_KIND),
+    /**
+     * Like Gatekeeper's stock policy for a PDB, it denies the number 0 as {@code maxUnavailable}.
+     */
+    PDB_ZERO_DENIED(List.of(ObjectKind.POD_DISRUPTION_BUDGET.kind())),
+    /** A policy denies every PDB that allows no eviction, however that is written. */
+    CLOSED_PDB_DENIED(List.of(ObjectKind.POD_DISRUPTION_BUDGET.kind())),
     WEBHOOK_DENIES(ANY_KIND),
     WEBHOOK_DOWN(ANY_KIND),
     /** A ResourceQuota on {@code limits.memory} refuses containers without such a limit. */
@@ -100,6 +107,8 @@ public record Restriction(Type type, String kind, int quota) {
       case POD_SECURITY -> create.flatMap(Restriction::privilegeEscalation);
       case STORAGE_CLASS_FIXED -> resize(request);
       case POLICY_DENIES -> Optional.of(deniedByPolicy(request));
+      case PDB_ZERO_DENIED -> deniedPdb(request.spec().has("maxUnavailable", "0"));
+      case CLOSED_PDB_DENIED -> deniedPdb(EvictionApi.blocksAll(request.spec()));
       case WEBHOOK_DENIES -> Optional.of(deniedByWebhook());
       case WEBHOOK_DOWN -> Optional.of(webhookDown());
       case QUOTA_REQUIRES_LIMITS -> create.flatMap(Restriction::missingLimits);
@@ -193,6 +202,12 @@ public record Restriction(Type type, String kind, int quota) {
   private static Rejected deniedByWebhook() {
     return Rejected.because(
         400, "", "admission webhook \"" + WEBHOOK + "\" denied the request: change freeze");
+  }
+
+  private static Optional<Rejected> deniedPdb(boolean isDenied) {
+    String why = "\" denied the request: a PDB must allow a disruption";
+    return Optional.of(Rejected.because(403, "Forbidden", "admission webhook \"" + WEBHOOK + why))
+        .filter(_ -> isDenied);
   }
 
   private static Rejected webhookDown() {

@@ -87,7 +87,8 @@ final class StoredPodMapper {
         RefillContainer.of(pod)
             .map(container -> new ObservedRefill(container.command(), state.refillReport())),
         pod.annotation(ObjectNames.MIGRATION_HOLD).map(ObservedPod::parseHold),
-        Optional.of(pod.createdAt()));
+        Optional.of(pod.createdAt()),
+        pod.written().map("metadata").map("labels").texts());
   }
 
   private static Optional<PodProblem> problem(StoredObject pod) {

@@ -176,7 +176,9 @@ class DrainTest {
   }
 
   private int most() {
-    return budget().spec().get("maxUnavailable").flatMap(most -> most.asInteger()).orElse(-1);
+    return EvictionApi.blocksAll(budget())
+        ? 0
+        : budget().spec().integer("maxUnavailable").orElse(-1);
   }
 
   private long budgetVersion() {

@@ -61,7 +61,7 @@ class NamespaceChangeTest {
                 .next()
                 .spec()
                 .text("maxUnavailable"))
-        .contains("0");
+        .contains("0%");
   }
 
   @Test

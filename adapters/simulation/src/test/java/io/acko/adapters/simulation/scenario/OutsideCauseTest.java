@@ -33,6 +33,20 @@ class OutsideCauseTest {
     assertThat(outcome.violations()).as(outcome::text).isEmpty();
   }
 
+  @Tag("full")
+  @ParameterizedTest
+  @CsvSource({
+    "PDB_ZERO_DENIED, CONFIG",
+    "CLOSED_PDB_DENIED, CREATION",
+    "CLOSED_PDB_DENIED, CONFIG",
+    "CLOSED_PDB_DENIED, SCALE_UP"
+  })
+  void changeGoesOnAfterAPolicyAboutPdbs(String restriction, String change) {
+    SimulationResult outcome = Simulation.run(scenario(restriction, change));
+
+    assertThat(outcome.violations()).as(outcome::text).isEmpty();
+  }
+
   @Test
   void oracleDetectsARefusalThatIsCalledPermanent() {
     Scenario scenario = scenario("STORAGE_CLASS_FIXED", "LARGER_PVCS");

@@ -1,0 +1,81 @@
+package io.acko.domain.reconcile;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.PdbManifest;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.plan.PdbClosing;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcileMode;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds out whether an admission policy denies the closed PDB, before a restart or a drain depends
+ * on it. A new cluster may not close its PDB for weeks, so the operator asks with a dry run.
+ */
+final class PdbClosingCheck {
+  private PdbClosingCheck() {}
+
+  /**
+   * Returns the closed PDB if it needs a dry run. That is so when the spec is new, when the open
+   * PDB gets {@code minAvailable}, which is closed in another way, and when the user forces a retry
+   * after a denial. An idle cluster therefore makes no dry run.
+   */
+  static Optional<WriteStep.Apply> dryRun(ReconcileDecision decision) {
+    ClusterResource resource = decision.observed().resource();
+    if (!(decision.mode() instanceof ReconcileMode.Active)
+        || resource.spec().disruptionBudgetDisabled()) {
+      return Optional.empty();
+    }
+    Optional<ObservedObject> stored =
+        decision.observed().object(resource.names().disruptionBudget()).filter(resource::manages);
+    Optional<JsonObject> before = stored.map(ObservedObject::body);
+    Optional<JsonObject> after =
+        decision.plan().steps().stream()
+            .flatMap(step -> writtenPdb(step, decision).stream())
+            .findFirst()
+            .or(() -> before);
+    // A write that closes the PDB gives the answer itself, and must not wait for a dry run.
+    if (after.isEmpty() || PdbManifest.blocksEvictions(after.get())) {
+      return Optional.empty();
+    }
+    boolean getsMinAvailable =
+        PdbManifest.hasMinAvailable(after.get())
+            && before.filter(PdbManifest::hasMinAvailable).isEmpty();
+    boolean isForced =
+        resource.retryToken().isPresent()
+            && resource.status().problem(Reason.PDB_DENIED).isPresent();
+    boolean isNewSpec = resource.generation() != resource.status().observedGeneration();
+    return isNewSpec || getsMinAvailable || isForced
+        ? Optional.of(
+            new WriteStep.Apply(
+                PdbManifest.blocking(resource, after),
+                stored.map(ObservedObject::uid),
+                Optional.empty()))
+        : Optional.empty();
+  }
+
+  /** Returns what the write of a closed PDB has shown, or else what the dry run has shown. */
+  static PdbClosing result(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    return decision.plan().attempts(outcomes).stream()
+        .filter(
+            one ->
+                writtenPdb(one.planned().step(), decision)
+                    .filter(PdbManifest::blocksEvictions)
+                    .isPresent())
+        .map(one -> PdbClosing.ofWrite(one.outcome()))
+        .findFirst()
+        .orElse(decision.pdbClosing());
+  }
+
+  private static Optional<JsonObject> writtenPdb(WriteStep step, ReconcileDecision decision) {
+    return step instanceof WriteStep.Apply apply
+            && apply.target().equals(decision.observed().names().disruptionBudget())
+        ? Optional.of(apply.manifest().body())
+        : Optional.empty();
+  }
+}
