@@ -106,7 +106,9 @@ class RenderedScriptsTest {
     cluster.objects().values().forEach(object -> objects.add(object.body()));
     Rack rack = spec.racks().getFirst();
     objects.add(
-        PreflightPodManifest.of(cluster.resource(), rack, DefaultSecurityContext.of(cluster, rack))
+        PreflightPodManifest.of(
+                cluster.resource(), rack, DefaultSecurityContext.of(cluster, rack), Map.of())
+            .fullSize()
             .body());
     for (BackupDestination store : List.of(SampleJobs.S3, SampleJobs.PVC)) {
       for (JobTask task : SampleJobs.tasks()) {

@@ -5,6 +5,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.policy.preflight.SchedulingCheck;
 import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.spec.ClusterKey;
@@ -36,6 +37,7 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
       // The status names a second PDB, which would block the eviction of these pods.
       query = query.withSelectorsOf(ObjectKind.POD_DISRUPTION_BUDGET);
     }
+    query = Preflight.addTo(query, cluster);
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

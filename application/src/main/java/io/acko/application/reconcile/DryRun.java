@@ -2,16 +2,17 @@ package io.acko.application.reconcile;
 
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
-import io.acko.domain.failure.FailureReason;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -24,7 +25,7 @@ final class DryRun {
 
   /**
    * Returns the steps to check. A single object needs no dry run, because its write is atomic,
-   * unless it is a preflight pod: see {@link #preflightQuotaRejection}.
+   * unless it is a preflight pod: see {@link #preflightRejections}.
    */
   static List<WriteStep.Apply> of(ReconcilePlan plan) {
     List<WriteStep.Apply> objects =
@@ -98,13 +99,14 @@ final class DryRun {
         .map(first -> new Failure.Rejected(first.failure().reason(), all));
   }
 
-  /** Returns why a quota has no room for a preflight pod. The change then proceeds without it. */
-  static Optional<String> preflightQuotaRejection(List<IoResponse.Rejection> rejections) {
+  /**
+   * Returns what admission has refused of the preflight pods, by the name of the pod. It may admit
+   * the pod in another size.
+   */
+  static Map<String, Failure> preflightRejections(List<IoResponse.Rejection> rejections) {
     return rejections.stream()
-        .filter(rejection -> ObjectNames.isPreflightPod(rejection.object()))
-        .map(IoResponse.Rejection::failure)
-        .filter(failure -> failure.reason() == FailureReason.QUOTA_EXCEEDED)
-        .map(Failure::message)
-        .findFirst();
+        .filter(one -> ObjectNames.isPreflightPod(one.object()))
+        .filter(one -> Preflight.isRefusal(one.failure()))
+        .collect(Collectors.toMap(one -> one.object().name(), IoResponse.Rejection::failure));
   }
 }

@@ -31,6 +31,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
+import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -209,10 +210,11 @@ public final class ReconcileRun {
           cluster.withSuccessors(call(check, IoResponse.SuccessorsChecked.class).facts()));
     }
     List<IoResponse.Rejection> rejections = dryRun(decision);
-    Optional<String> noQuota = DryRun.preflightQuotaRejection(rejections);
-    return noQuota.isPresent()
-        ? plan(cluster.withPreflightQuotaRejection(noQuota.get()), requested, answered)
-        : verify(withPdbClosing(withoutRejected(decision, rejections)));
+    Map<String, Failure> refused = DryRun.preflightRejections(rejections);
+    if (!cluster.preflight().rejections().keySet().containsAll(refused.keySet())) {
+      return plan(cluster.withPreflightRejections(refused), requested, answered);
+    }
+    return verify(withPdbClosing(withoutRejected(decision, rejections)));
   }
 
   private List<IoResponse.Rejection> dryRun(ReconcileDecision decision) {
@@ -293,7 +295,7 @@ public final class ReconcileRun {
       Failure rejection = rejected.get(step);
       outcomes.add(
           rejection == null
-              ? runStep(resource(decision), step)
+              ? Preflight.withAdvice(step, runStep(resource(decision), step))
               : step.effectiveOutcome(new StepOutcome.Failed(rejection)));
       next = decision.plan().next(outcomes);
     }

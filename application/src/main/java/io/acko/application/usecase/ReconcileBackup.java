@@ -3,6 +3,7 @@ package io.acko.application.usecase;
 import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
@@ -18,8 +19,10 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.InheritedLabels;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.Requeue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.BackupKey;
@@ -34,6 +37,7 @@ public final class ReconcileBackup {
   private final BackupRepository resources;
   private final JobRepository jobs;
   private final ClusterObserver clusters;
+  private final UnwatchedResourceReader unwatched;
   private final AerospikeInfoReader infoReader;
   private final CronCalendar calendar;
   private final LeaderStatus leader;
@@ -57,6 +61,7 @@ public final class ReconcileBackup {
       BackupRepository resources,
       JobRepository jobs,
       ClusterObserver clusters,
+      UnwatchedResourceReader unwatched,
       AerospikeInfoReader infoReader,
       CronCalendar calendar,
       LeaderStatus leader,
@@ -65,6 +70,7 @@ public final class ReconcileBackup {
     this.resources = resources;
     this.jobs = jobs;
     this.clusters = clusters;
+    this.unwatched = unwatched;
     this.infoReader = infoReader;
     this.calendar = calendar;
     this.leader = leader;
@@ -117,8 +123,12 @@ public final class ReconcileBackup {
     if (cluster instanceof ReadResult.Unknown<ObservedCluster>(String why)) {
       return notSynced(why);
     }
+    boolean mayCreateJob = job.known().flatMap(ObservedJob::job).isEmpty();
     Optional<ObservedCluster> withNodes =
-        cluster.found().map(one -> BackupPlanner.needsNodes(resource) ? withNodes(one) : one);
+        cluster
+            .found()
+            .map(one -> mayCreateJob ? withSelectors(one) : one)
+            .map(one -> BackupPlanner.needsNodes(resource) ? withNodes(one) : one);
     return switch (resources.list(namespace)) {
       case Reading.Unknown<List<BackupResource>>(String why) -> notSynced(why);
       case Reading.Known<List<BackupResource>>(var neighbors) ->
@@ -132,6 +142,14 @@ public final class ReconcileBackup {
                   Optional.empty(),
                   time.now()));
     };
+  }
+
+  private ObservedCluster withSelectors(ObservedCluster cluster) {
+    UnwatchedResourceQuery query =
+        InheritedLabels.addTo(UnwatchedResourceQuery.NOTHING, cluster.spec());
+    return query.isEmpty()
+        ? cluster
+        : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));
   }
 
   private ObservedCluster withNodes(ObservedCluster cluster) {

@@ -16,6 +16,7 @@ import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.ForceRetryRequester;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.TimeSource;
@@ -69,6 +70,7 @@ public final class CliServicesModule extends AbstractModule {
       PlanCluster plan,
       BackupClient backups,
       @Named(KubernetesModule.UNCACHED) JobRepository jobs,
+      UnwatchedResourceReader unwatched,
       KubernetesSession session) {
     return new CliServices(
         new ForceRetry(annotator),
@@ -77,6 +79,7 @@ public final class CliServicesModule extends AbstractModule {
         records,
         backups,
         jobs,
+        unwatched,
         session.namespace(),
         session::close);
   }

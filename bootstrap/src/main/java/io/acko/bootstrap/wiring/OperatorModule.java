@@ -28,6 +28,7 @@ import io.acko.application.port.kubernetes.BackupRepository;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.JobRepository;
 import io.acko.application.port.kubernetes.TemplateRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
@@ -160,6 +161,7 @@ public final class OperatorModule extends AbstractModule {
       BackupRepository resources,
       JobRepository jobs,
       ClusterObserver clusters,
+      UnwatchedResourceReader unwatched,
       TemplateRepository templates,
       AerospikeInfoReader nodes,
       CronCalendar calendar,
@@ -171,6 +173,7 @@ public final class OperatorModule extends AbstractModule {
         resources,
         jobs,
         new TemplateResolvingObserver(clusters, templates, time),
+        unwatched,
         nodes,
         calendar,
         leadership,

@@ -22,6 +22,7 @@ import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.BackupMetadata;
 import io.acko.domain.observation.BackupResource;
+import io.acko.domain.observation.InheritedLabels;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.ClusterEvent;
@@ -311,6 +312,7 @@ final class JobAttemptPolicy {
     JsonObject attempt =
         notes.overlaidBy(
             JsonObject.build().put("number", number).put("generation", owner.generation()).build());
+    ObservedCluster cluster = observed.cluster().orElseThrow();
     JsonObject manifest =
         JobManifest.of(
                 new BackupJob(
@@ -318,9 +320,11 @@ final class JobAttemptPolicy {
                     name,
                     new BackupJob.Owner(owner.key().kind().kind(), owner.name(), owner.uid()),
                     destination,
-                    settings.beside(observed.cluster().orElseThrow().resource().spec()),
+                    settings.beside(
+                        cluster.spec(),
+                        InheritedLabels.ofJob(cluster.spec(), cluster.unwatched(), settings)),
                     operatorImage,
-                    observed.cluster().filter(one -> one.kubernetes().openShift()).isPresent(),
+                    cluster.kubernetes().openShift(),
                     task))
             .overlaidBy(
                 JsonObject.of(

@@ -15,7 +15,6 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Volume;
@@ -23,6 +22,7 @@ import io.acko.domain.spec.VolumeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -66,16 +66,24 @@ public final class PreflightPodManifest {
           ObjectNames.CONFIG_HASH,
           ObjectNames.POD_SPEC_HASH,
           ObjectNames.TEMPLATE_HASH,
-          ObjectNames.BLOCKED_NODES);
+          ObjectNames.BLOCKED_NODES,
+          // The metrics of a lone, empty server would raise alerts.
+          "prometheus.io/scrape");
 
   private final ClusterResource owner;
   private final Rack rack;
   private final DefaultSecurityContext security;
+  private final Map<String, String> labels;
   private final ServerConfig config;
   private final List<Volume> replaced;
 
-  private PreflightPodManifest(ClusterResource owner, Rack rack, DefaultSecurityContext security) {
+  private PreflightPodManifest(
+      ClusterResource owner,
+      Rack rack,
+      DefaultSecurityContext security,
+      Map<String, String> labels) {
     this.owner = owner;
+    this.labels = labels;
     this.security = security;
     this.rack = rack;
     this.config = ServerConfig.of(owner.spec(), rack);
@@ -87,9 +95,17 @@ public final class PreflightPodManifest {
             .toList();
   }
 
-  /** The desired pod. The spec must be valid. */
-  public static Manifest of(ClusterResource owner, Rack rack, DefaultSecurityContext security) {
-    return new PreflightPodManifest(owner, rack, security).build();
+  /**
+   * The desired pod in all its sizes. The spec must be valid.
+   *
+   * @param labels the user's labels that the pod gets
+   */
+  public static PreflightPods of(
+      ClusterResource owner,
+      Rack rack,
+      DefaultSecurityContext security,
+      Map<String, String> labels) {
+    return new PreflightPodManifest(owner, rack, security, labels).build();
   }
 
   /**
@@ -116,7 +132,7 @@ public final class PreflightPodManifest {
         .anyMatch(mount -> mount.containerName().equals(problem.container()));
   }
 
-  private Manifest build() {
+  private PreflightPods build() {
     ObjectNames names = owner.names();
     JsonObject template =
         new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
@@ -152,14 +168,49 @@ public final class PreflightPodManifest {
     boolean keepsPlacement =
         SchedulingConstraints.applied(owner, rack.id(), security).equals(Optional.of(constraints));
     JsonObject affinity = real.map("affinity").without("podAntiAffinity");
+    Manifest fullSize = pod(spec, affinity, annotations, keepsPlacement);
+    List<Manifest> pods = new ArrayList<>();
+    for (PreflightSize size : PreflightSize.ALL) {
+      pods.add(pod(size.applyTo(spec), affinity, annotations, keepsPlacement));
+    }
+    pods.removeIf(fullSize::equals);
+    // A full-size pod would make an autoscaler add a machine, so it is used only where it matters.
+    pods.add(keepsPlacement && keepsResources(real) ? pods.size() : 0, fullSize);
+    return new PreflightPods(fullSize, pods.stream().distinct().toList());
+  }
+
+  /** A LimitRange or a quota judges each container, so equal totals are not enough. */
+  private boolean keepsResources(JsonObject real) {
+    return owner
+        .appliedSpec()
+        .flatMap(
+            applied ->
+                applied
+                    .rack(rack.id())
+                    .map(
+                        one ->
+                            new PodTemplate(
+                                owner.names(), applied, one, Optional.empty(), security)))
+        .filter(template -> resources(template.build().map("spec")).equals(resources(real)))
+        .isPresent();
+  }
+
+  private static List<JsonObject> resources(JsonObject podSpec) {
+    return Stream.of("initContainers", "containers")
+        .flatMap(podSpec::objects)
+        .map(container -> container.map("resources"))
+        .toList();
+  }
+
+  private Manifest pod(
+      JsonObject spec, JsonObject affinity, JsonObject annotations, boolean keepsPlacement) {
+    ObjectNames names = owner.names();
     JsonObject placed = affinity.isEmpty() ? spec : spec.with("affinity", affinity);
     String digest = JsonDigest.of(JsonArray.of(keepsPlacement ? spec : placed, annotations));
-    // With the user's other labels, the user's own Services and PDBs could select the pod.
-    CustomMetadata meshOptOut = owner.spec().pod().metadata().meshOptOut();
     return Manifest.owned(
         owner,
         names.preflightPod(digest),
-        ManifestFragments.labels(meshOptOut.labels(), names.preflightLabels()),
+        ManifestFragments.labels(labels, names.preflightLabels()),
         annotations,
         JsonObject.of("spec", placed));
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -154,14 +155,14 @@ public record ObservedCluster(
   }
 
   public ObservedCluster withPreflightPods(List<ObservedPod> pods) {
-    return with(
-        kubernetes.withPreflight(new ObservedPreflight(pods, preflight().quotaRejection())));
+    return with(kubernetes.withPreflight(new ObservedPreflight(pods, preflight().rejections())));
   }
 
-  /** Records that a ResourceQuota has no room for a preflight pod. */
-  public ObservedCluster withPreflightQuotaRejection(String message) {
-    return with(
-        kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), Optional.of(message))));
+  /** Records that the API server would refuse these preflight pods too, by the name of the pod. */
+  public ObservedCluster withPreflightRejections(Map<String, Failure> more) {
+    Map<String, Failure> all = new TreeMap<>(preflight().rejections());
+    all.putAll(more);
+    return with(kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), all)));
   }
 
   /** Adds those of the backups, restores and schedules that name this cluster. */

@@ -1,20 +1,24 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Failure;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The preflight pods of a cluster. They are never among its database pods.
  *
  * @param pods the pods that the AerospikeCluster controls directly, sorted by name
- * @param quotaRejection why a ResourceQuota has just rejected the dry run of a preflight pod
+ * @param rejections why the API server has just refused the dry run of a preflight pod, by the name
+ *     of the pod
  */
-public record ObservedPreflight(List<ObservedPod> pods, Optional<String> quotaRejection) {
+public record ObservedPreflight(List<ObservedPod> pods, Map<String, Failure> rejections) {
   /** No preflight pod exists or was rejected. */
-  public static final ObservedPreflight NONE = new ObservedPreflight(List.of(), Optional.empty());
+  public static final ObservedPreflight NONE = new ObservedPreflight(List.of(), Map.of());
 
   public ObservedPreflight {
     pods = List.copyOf(pods);
+    rejections = Map.copyOf(rejections);
   }
 
   public Optional<ObservedPod> pod(String name) {

@@ -32,6 +32,10 @@ public record PodSelector(ObjectRef ref, JsonObject selector) {
 
   /** Returns whether the object selects a pod with these labels. */
   public boolean selects(Map<String, String> labels) {
+    return selects(selector, labels);
+  }
+
+  static boolean selects(JsonObject selector, Map<String, String> labels) {
     return labels.entrySet().containsAll(selector.map("matchLabels").texts().entrySet())
         && selector.objects("matchExpressions").allMatch(one -> isMet(one, labels));
   }

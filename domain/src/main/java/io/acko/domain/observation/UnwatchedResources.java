@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
  * @param scheduling empty if it was not requested
  * @param selectors for each requested kind, its objects in the Kubernetes namespace that have a
- *     selector, including those of the operator. The list can be half a minute old
+ *     selector, including those of the operator. The list of PDBs can be half a minute old
  */
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,

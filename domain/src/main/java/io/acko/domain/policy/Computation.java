@@ -9,6 +9,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ConfigMapManifest;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
+import io.acko.domain.manifest.PreflightPods;
 import io.acko.domain.manifest.ServiceManifests;
 import io.acko.domain.manifest.StatefulSetManifest;
 import io.acko.domain.observation.ClusterResource;
@@ -19,6 +20,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -86,11 +88,12 @@ public sealed interface Computation<T> {
   }
 
   /** Builds the preflight pod of a rack. */
-  record PreflightPod(ClusterResource owner, Rack rack, DefaultSecurityContext security)
-      implements Computation<Manifest> {
+  record PreflightPod(
+      ClusterResource owner, Rack rack, DefaultSecurityContext security, Map<String, String> labels)
+      implements Computation<PreflightPods> {
     @Override
-    public Manifest compute() {
-      return PreflightPodManifest.of(owner, rack, security);
+    public PreflightPods compute() {
+      return PreflightPodManifest.of(owner, rack, security, labels);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * {@code spec.job} of a backup, restore or schedule. Components of JSON type are Kubernetes
@@ -76,8 +77,10 @@ public record BackupJobSettings(
    * Returns these settings with defaults under which a Job runs where the pods of a cluster run,
    * and outside a service mesh if they do. A quota on limits admits only pods that have them, so
    * the Job has those that the server has.
+   *
+   * @param labels those labels of the database pods by which nothing would select the Job's pod
    */
-  public BackupJobSettings beside(ClusterSpec cluster) {
+  public BackupJobSettings beside(ClusterSpec cluster, SortedMap<String, String> labels) {
     PodSettings pod = cluster.pod();
     Rack.PodOverrides rack = cluster.racks().getFirst().podOverrides();
     JsonObject limited = pod.serverResources().map("limits");
@@ -100,11 +103,12 @@ public record BackupJobSettings(
                     .without("podAffinity")
                     .without("podAntiAffinity"));
     document.entries().forEach(job::put);
-    CustomMetadata mesh = pod.metadata().meshOptOut();
+    CustomMetadata user =
+        new CustomMetadata(labels, pod.metadata().annotations()).withoutInjection();
     JsonObject inherited =
         JsonObject.build()
-            .putUnlessEmpty("labels", JsonObject.ofTexts(mesh.labels()))
-            .putUnlessEmpty("annotations", mesh.annotations())
+            .putUnlessEmpty("labels", JsonObject.ofTexts(user.labels()))
+            .putUnlessEmpty("annotations", user.annotations())
             .build();
     job.putUnlessEmpty("metadata", inherited.overlaidBy(document.map("metadata")));
     Set<JsonValue> secrets = new LinkedHashSet<>(imagePullSecrets.items());

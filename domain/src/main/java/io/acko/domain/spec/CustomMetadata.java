@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Labels and annotations that the user adds to an object that the operator creates. */
 public record CustomMetadata(SortedMap<String, String> labels, JsonObject annotations) {
@@ -22,12 +23,45 @@ public record CustomMetadata(SortedMap<String, String> labels, JsonObject annota
           "kuma.io/sidecar-injection", Set.of("disabled", "false"),
           "consul.hashicorp.com/connect-inject", Set.of("false"));
 
+  /**
+   * The keys that are known to add a container, a volume or a network to a pod, to name one of its
+   * containers or volumes, or to have it scraped. With an injected sidecar, a Job never ends.
+   */
+  private static final Pattern ACTS_ON_POD =
+      Pattern.compile(
+          "inject|sidecar|istio\\.io/|linkerd\\.io/|kuma\\.io/|hashicorp\\.com/|dapr\\.io/"
+              + "|opentelemetry\\.io/|datadoghq\\.com/|prometheus\\.io/|velero\\.io/|gke-gcsfuse/"
+              + "|cni\\.|^container\\.|default-(logs-)?container$|-bandwidth$");
+
   public CustomMetadata {
     labels = ImmutableSortedMap.copyOf(labels);
   }
 
   public static CustomMetadata read(JsonObject metadata) {
     return new CustomMetadata(metadata.map("labels").texts(), metadata.map("annotations"));
+  }
+
+  /**
+   * Returns the labels that another pod than a database pod may have. The operator's own selectors
+   * use the instance and the rack.
+   */
+  public SortedMap<String, String> labelsToPassOn() {
+    SortedMap<String, String> kept = new TreeMap<>(labels);
+    kept.keySet().removeAll(Set.of(ObjectNames.INSTANCE_LABEL, ObjectNames.RACK_LABEL));
+    return kept;
+  }
+
+  /** Returns what only describes a pod, or keeps it out of a service mesh. */
+  CustomMetadata withoutInjection() {
+    return new CustomMetadata(
+        withoutInjection(labels), JsonObject.ofTexts(withoutInjection(annotations.texts())));
+  }
+
+  private static SortedMap<String, String> withoutInjection(Map<String, String> entries) {
+    SortedMap<String, String> kept = new TreeMap<>(entries);
+    kept.keySet().removeIf(key -> ACTS_ON_POD.matcher(key).find());
+    kept.putAll(meshOptOut(entries));
+    return kept;
   }
 
   /** Returns the labels and annotations that keep a pod out of a service mesh. */

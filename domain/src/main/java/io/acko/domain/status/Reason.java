@@ -220,6 +220,11 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a running pod is not restarted, because the API server would refuse its replacement or no Kubernetes node could run it",
       "correct the cause that the message names; to restart the pod without this check, set spec.lifecycle.preflight to false"),
+  PREFLIGHT_HAS_NO_ROOM(
+      "PreflightHasNoRoom",
+      Category.BLOCKED,
+      "the spec is not applied, because the Kubernetes nodes or a ResourceQuota have no room for the pod that tests it",
+      "make room for one small pod, and the change continues; to apply it untested, set spec.lifecycle.preflight to false"),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,

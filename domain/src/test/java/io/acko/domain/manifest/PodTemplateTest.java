@@ -12,6 +12,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.PodProfile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -228,7 +229,8 @@ class PodTemplateTest {
     ObservedCluster observed = Clusters.bare(Clusters.resource(spec)).withOpenShift(openShift);
     Rack rack = spec.racks().getFirst();
     return PreflightPodManifest.of(
-            observed.resource(), rack, DefaultSecurityContext.of(observed, rack))
+            observed.resource(), rack, DefaultSecurityContext.of(observed, rack), Map.of())
+        .fullSize()
         .body()
         .map("spec");
   }

@@ -9,17 +9,24 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
+import io.acko.domain.manifest.PreflightPods;
+import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.InheritedLabels;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import io.acko.domain.state.topology.DesiredRevision;
@@ -27,27 +34,95 @@ import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The test of one revision that no StatefulSet has yet. It has no stored state: while it runs, the
  * pod shows the result, and afterwards the hashes of the StatefulSet show that it is done.
  *
+ * <p>The pod exists in several sizes, and the first that the API server admits is created. If the
+ * full-size pod comes first and finds no room, a small one runs beside it. The full-size pod stays
+ * Pending meanwhile, as evidence for {@link PodPlacement} and as a signal to an autoscaler.
+ *
  * @param rack the first rack that would get the revision
  */
-public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) {
+public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes) {
 
   /** The start of the message of a failed preflight. */
   private static final String FAILED = "Preflight failed, change not applied: ";
 
+  /** The rejections that can depend on the requests and limits, or on another policy for pods. */
+  private static final Set<FailureReason> REFUSALS =
+      Set.of(
+          FailureReason.QUOTA_EXCEEDED,
+          FailureReason.QUOTA_REQUIRES_RESOURCES,
+          FailureReason.LIMIT_RANGE_VIOLATED,
+          FailureReason.OBJECT_INVALID,
+          FailureReason.POD_SECURITY_VIOLATED,
+          FailureReason.WEBHOOK_DENIED,
+          FailureReason.UNRECOGNIZED_REJECTION);
+
+  /** The age at which a pod without room is replaced, if another may do better. */
+  private static final Duration RETRY_AGE = Duration.ofMinutes(1);
+
   /** Returns the preflights that the spec needs, one per distinct pod. The spec must be valid. */
   public static List<Preflight> of(ObservedCluster observed, ComputationCache cache) {
+    List<Preflight> all = ofUntested(observed, cache);
+    return all.isEmpty() || isBroken(observed, RackTopology.of(observed)) ? List.of() : all;
+  }
+
+  /**
+   * Adds what decides the labels of a preflight pod. Nothing is read unless a change is untested.
+   */
+  public static UnwatchedResourceQuery addTo(
+      UnwatchedResourceQuery query, ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    return resource.lifecycle().hasPreflight()
+            && !resource.appliedSpec().equals(Optional.of(resource.spec()))
+            && !(untestedRacks(observed).isEmpty() && RemovedRacks.of(observed).isEmpty())
+        ? InheritedLabels.addTo(query, resource.spec())
+        : query;
+  }
+
+  /** Returns why the spec is applied although a preflight has not passed; empty if all have. */
+  public static Optional<String> skipReason(ObservedCluster observed) {
+    List<Preflight> all = ofUntested(observed, new ComputationCache());
+    if (!all.isEmpty() && isBroken(observed, RackTopology.of(observed))) {
+      return Optional.of("No server is running, and the change may be the cure");
+    }
+    return all.stream().flatMap(one -> one.skipReason().stream()).findFirst();
+  }
+
+  /** Returns whether admission has refused a pod, and might admit another. */
+  public static boolean isRefusal(Failure failure) {
+    return REFUSALS.contains(failure.reason());
+  }
+
+  /** Adds the way out if admission has refused the step's preflight pod. */
+  public static StepOutcome withAdvice(WriteStep step, StepOutcome outcome) {
+    if (!(step instanceof WriteStep.Apply
+        && ObjectNames.isPreflightPod(step.target())
+        && outcome instanceof StepOutcome.Failed(Failure failure)
+        && isRefusal(failure))) {
+      return outcome;
+    }
+
+    return new StepOutcome.Failed(
+        new Failure.Rejected(
+            failure.reason(),
+            failure.message()
+                + ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested"));
+  }
+
+  private static List<Preflight> ofUntested(ObservedCluster observed, ComputationCache cache) {
     ClusterResource resource = observed.resource();
     if (!resource.lifecycle().hasPreflight()
         || resource.template() instanceof TemplateResolution.Unavailable) {
@@ -62,18 +137,17 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
       if (topology.forRack(rack.id()).isPresent()
           ? isUntested(observed, topology, rack)
           : replacesRacks) {
-        Manifest pod =
+        PreflightPods sizes =
             cache.get(
                 new Computation.PreflightPod(
                     resource.withoutObservedState(),
                     rack,
-                    DefaultSecurityContext.of(observed, rack)));
-        byName.putIfAbsent(pod.ref().name(), new Preflight(observed, rack, pod));
+                    DefaultSecurityContext.of(observed, rack),
+                    InheritedLabels.ofPreflight(observed)));
+        byName.putIfAbsent(sizes.fullSize().ref().name(), new Preflight(observed, rack, sizes));
       }
     }
-    return byName.isEmpty() || isBroken(observed, topology)
-        ? List.of()
-        : List.copyOf(byName.values());
+    return List.copyOf(byName.values());
   }
 
   /** Returns the existing racks whose pods must be protected from the spec. It may be invalid. */
@@ -146,42 +220,165 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
                         set -> wasApplied(resource, set.id(), DesiredRevision.of(set.object())))));
   }
 
-  /** Returns the name of the pod. */
+  /** Returns the name of the pod that gives the result, or else of the next one to be created. */
   public String name() {
-    return manifest.ref().name();
+    return manifest().ref().name();
   }
 
-  boolean needsPod() {
-    return observed.preflight().pod(name()).isEmpty() && skipReason().isEmpty();
+  /** Returns the manifest of the pod that {@link #name} refers to. */
+  Manifest manifest() {
+    List<Manifest> created = created();
+    return created.stream()
+        .filter(one -> !lacksRoom(one))
+        .findFirst()
+        .or(() -> created.reversed().stream().findFirst())
+        .or(this::nextPod)
+        .orElse(sizes.fullSize());
+  }
+
+  /** Returns the sizes in which the pod exists. */
+  List<Manifest> created() {
+    return sizes.inOrder().stream()
+        .filter(one -> observed.preflight().pod(one.ref().name()).isPresent())
+        .toList();
+  }
+
+  /**
+   * Returns the pod to create. If a policy refuses the full-size pod and no other may take its
+   * place, that is the full-size pod, so that the rejection is reported as a failed write.
+   */
+  Optional<Manifest> nextPod() {
+    Manifest fullSize = sizes.fullSize();
+    List<Manifest> created = created();
+    boolean needsSmallPod =
+        sizes.startsAtFullSize() && created.equals(List.of(fullSize)) && lacksRoom(fullSize);
+    if (!created.isEmpty() && !needsSmallPod) {
+      return Optional.empty();
+    }
+
+    if (rejection(fullSize).isPresent() && quotaRejection(fullSize).isEmpty()) {
+      return Optional.of(fullSize);
+    }
+    return sizes.inOrder().stream()
+        .filter(one -> !created.contains(one) && rejection(one).isEmpty())
+        .findFirst();
   }
 
   boolean hasPassed() {
     return pod().filter(ObservedPod::ready).isPresent();
   }
 
-  /** Returns why the change proceeds untested, if the pod cannot give a result. */
-  public Optional<String> skipReason() {
-    if (observed.preflight().pod(name()).isEmpty()) {
-      return observed.preflight().quotaRejection();
+  /** Returns why the pod cannot run in any size that the API server admits. */
+  Optional<String> shortage() {
+    if (nextPod().isPresent()) {
+      return Optional.empty();
     }
-    return problem()
-        .filter(problem -> lacksRoom(problem) || isInconclusive(problem))
-        .map(Preflight::describe);
+    if (created().isEmpty()) {
+      return sizes.inOrder().reversed().stream()
+          .filter(one -> !one.equals(sizes.fullSize()))
+          .flatMap(one -> quotaRejection(one).stream())
+          .findFirst()
+          .or(() -> quotaRejection(sizes.fullSize()));
+    }
+    return roomProblem(manifest())
+        .map(
+            problem ->
+                problem.reason() == FailureReason.OOM_KILLED
+                    ? problem.text()
+                        + ", with the lower memory limit that a quota or a LimitRange admits"
+                    : problem.text());
   }
 
-  /** Returns why the scheduler has found no Kubernetes node for the pod. */
+  /** Returns why the change proceeds untested. */
+  Optional<String> skipReason() {
+    Optional<String> inconclusive =
+        problem()
+            .filter(this::isInconclusive)
+            .map(problem -> "The preflight pod gave no result: " + describe(problem));
+    return inconclusive.or(() -> shortage().flatMap(this::asCure));
+  }
+
+  /** The repair of a broken pod does not wait for room. */
+  private Optional<String> asCure(String shortage) {
+    return observed.pods().stream()
+        .filter(pod -> pod.isFailing() && !pod.isServerReady())
+        .findFirst()
+        .map(
+            pod ->
+                "The change may repair %s, and the preflight pod has no room: %s"
+                    .formatted(pod.name(), shortage));
+  }
+
+  /**
+   * Returns the names of the pods to keep. A pod without room is replaced after a while in two
+   * cases: the kubelet has stopped it and never retries, or admission may by now accept a smaller
+   * one.
+   */
+  List<String> podsToKeep(Instant now) {
+    if (isReported(now)) {
+      return List.of();
+    }
+    boolean isDue =
+        shortage().isPresent()
+            && pod()
+                .filter(pod -> !pod.awaitsNode() || couldAskForLess())
+                .flatMap(ObservedPod::creationTime)
+                .filter(time -> now.isAfter(time.plus(RETRY_AGE)))
+                .isPresent();
+    return created().stream()
+        .map(one -> one.ref().name())
+        .filter(name -> !(isDue && name.equals(name())))
+        .toList();
+  }
+
+  private boolean couldAskForLess() {
+    Manifest current = manifest();
+    SchedulingConstraints pod = SchedulingConstraints.read(current.body().map("spec"));
+    return !(sizes.startsAtFullSize() && current.equals(sizes.fullSize()))
+        && pod.request("cpu").add(pod.request("memory")).signum() > 0;
+  }
+
+  /** Returns why the scheduler has found no Kubernetes node for the full-size pod. */
   Optional<String> schedulerRejection() {
-    return pod().filter(ObservedPod::awaitsNode).flatMap(ObservedPod::problem);
+    return pod(sizes.fullSize()).filter(ObservedPod::awaitsNode).flatMap(ObservedPod::problem);
   }
 
-  /** Returns the Kubernetes node that the scheduler has chosen. */
+  /** Returns the Kubernetes node that the scheduler has chosen for the full-size pod. */
   Optional<String> node() {
-    return pod().flatMap(ObservedPod::nodeName);
+    return pod(sizes.fullSize()).flatMap(ObservedPod::nodeName);
   }
 
-  /** The kubelet rejects a pod with a reason such as {@code OutOfmemory} if its node is full. */
-  private boolean lacksRoom(PodProblem problem) {
-    return pod().filter(ObservedPod::awaitsNode).isPresent() || problem.text().startsWith("OutOf");
+  private Optional<Failure> rejection(Manifest size) {
+    return Optional.ofNullable(observed.preflight().rejections().get(size.ref().name()));
+  }
+
+  private Optional<String> quotaRejection(Manifest size) {
+    return rejection(size)
+        .filter(failure -> failure.reason() == FailureReason.QUOTA_EXCEEDED)
+        .map(Failure::message);
+  }
+
+  private boolean lacksRoom(Manifest size) {
+    return roomProblem(size).isPresent();
+  }
+
+  /**
+   * Returns a problem that only shows a lack of room. On a full Kubernetes node, the kubelet
+   * rejects a pod with a reason such as {@code OutOfmemory}, or evicts it.
+   */
+  private Optional<PodProblem> roomProblem(Manifest size) {
+    return pod(size)
+        .flatMap(
+            pod ->
+                pod.containers()
+                    .problem()
+                    .filter(
+                        problem ->
+                            pod.awaitsNode()
+                                || problem.text().startsWith("OutOf")
+                                || problem.text().startsWith("Evicted: The node")
+                                || (problem.reason() == FailureReason.OOM_KILLED
+                                    && sizes.hasLowerLimits(size))));
   }
 
   /**
@@ -204,7 +401,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
 
   /** Returns whether mutating admission added the container. It is not part of the change. */
   private boolean isInjected(String container) {
-    JsonObject spec = manifest.body().map("spec");
+    JsonObject spec = sizes.fullSize().body().map("spec");
     return !container.isEmpty()
         && Stream.of("initContainers", "containers")
             .flatMap(list -> spec.list(list).maps().stream())
@@ -241,7 +438,7 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
    * pod that waits for an image or a volume is kept during the backoff, because the kubelet
    * retries.
    */
-  boolean isReported(Instant now) {
+  private boolean isReported(Instant now) {
     return switch (observed.status().breaker().state()) {
       case BreakerOpenState _ -> true;
       case BreakerHalfOpenState _ -> false;
@@ -269,11 +466,16 @@ public record Preflight(ObservedCluster observed, Rack rack, Manifest manifest) 
 
   /** A server that is still starting may yet reject the configuration. */
   private boolean endsPreflight(PodProblem problem) {
-    return !isInconclusive(problem)
-        || pod().filter(pod -> pod.server() == ServerContainerState.RUNNING).isEmpty();
+    return !lacksRoom(manifest())
+        && (!isInconclusive(problem)
+            || pod().filter(pod -> pod.server() == ServerContainerState.RUNNING).isEmpty());
   }
 
   private Optional<ObservedPod> pod() {
-    return observed.preflight().pod(name()).filter(pod -> !pod.terminating());
+    return pod(manifest());
+  }
+
+  private Optional<ObservedPod> pod(Manifest size) {
+    return observed.preflight().pod(size.ref().name()).filter(pod -> !pod.terminating());
   }
 }

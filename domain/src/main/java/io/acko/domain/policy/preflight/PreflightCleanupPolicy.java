@@ -29,8 +29,7 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
             || !context.validation().errors(true).isEmpty()
         ? List.of()
         : Preflight.of(context.observed(), context.cache()).stream()
-            .filter(preflight -> !preflight.isReported(context.now()))
-            .map(Preflight::name)
+            .flatMap(preflight -> preflight.podsToKeep(context.now()).stream())
             .toList();
   }
 }

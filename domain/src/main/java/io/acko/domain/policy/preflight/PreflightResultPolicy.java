@@ -21,11 +21,24 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<Preflight> all = Preflight.of(context.observed(), context.cache());
-    // Before the failures, because a preflight pod can reach its deadline during this wait.
+    // Before the failures, because a preflight pod can reach its deadline during these waits.
     Optional<String> obstacle = SchedulingCheck.of(context.observed()).obstacle(all);
     if (obstacle.isPresent()) {
       return PolicyResult.waitFor(Reason.CHANGE_UNSCHEDULABLE, obstacle.get(), RECHECK);
     }
+    Optional<String> shortage =
+        all.stream()
+            .filter(preflight -> preflight.skipReason().isEmpty())
+            .flatMap(preflight -> preflight.shortage().stream())
+            .findFirst();
+    if (shortage.isPresent()) {
+      return PolicyResult.waitFor(
+          Reason.PREFLIGHT_HAS_NO_ROOM,
+          "The change is not applied, because there is no room for the pod that tests it: "
+              + shortage.get(),
+          RECHECK);
+    }
+
     Optional<Failure> failure =
         all.stream()
             .flatMap(preflight -> preflight.failure(context.now()).stream())

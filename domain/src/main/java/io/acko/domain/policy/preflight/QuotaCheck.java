@@ -133,14 +133,21 @@ record QuotaCheck(
   /** These pods are deleted before the rollout. */
   private BigDecimal usedByPreflights(String entry) {
     return preflights.stream()
+        .flatMap(one -> one.created().stream())
         .filter(
-            one ->
+            manifest ->
                 observed
                     .preflight()
-                    .pod(one.name())
+                    .pod(manifest.ref().name())
                     .filter(pod -> pod.server() != ServerContainerState.ENDED)
                     .isPresent())
-        .map(one -> SchedulingConstraints.read(one.manifest().body().map("spec")).quotaUsage(entry))
+        // The stored pod also has the defaults of a LimitRange, and injected containers.
+        .map(
+            manifest ->
+                facts
+                    .pod(observed.resource().key().namespace(), manifest.ref().name())
+                    .orElse(manifest.body()))
+        .map(pod -> SchedulingConstraints.read(pod.map("spec")).quotaUsage(entry))
         .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 

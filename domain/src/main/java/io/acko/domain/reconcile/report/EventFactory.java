@@ -11,7 +11,6 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -165,14 +164,12 @@ public final class EventFactory {
     if (!(step instanceof WriteStep.Apply) || step.target().kind() != ObjectKind.STATEFUL_SET) {
       return Optional.empty();
     }
-    return Preflight.of(observed, new ComputationCache()).stream()
-        .flatMap(preflight -> preflight.skipReason().stream())
-        .findFirst()
+    return Preflight.skipReason(observed)
         .map(
             why ->
                 ClusterEvent.warning(
                     "PreflightSkipped",
-                    "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. The preflight pod gave no result: "
+                    "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. "
                         + why,
                     "preflight/" + observed.resource().generation()));
   }

@@ -11,6 +11,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +74,9 @@ class JobManifestTest {
                 "{podSpec: {imagePullSecrets: [{name: a}], nodeSelector: {pool: db}, tolerations: [{key: db}], aerospikeContainer: {resources: {limits: {memory: 64Gi}}}}}"));
     BackupJobSettings own = BackupJobSettings.read(Doc.of("{nodeSelector: {disk: big}}"));
 
-    JsonObject pod = template(SampleJobs.S3, own.beside(cluster).document(), BACKUP).map("spec");
+    JsonObject pod =
+        template(SampleJobs.S3, own.beside(cluster, new TreeMap<>()).document(), BACKUP)
+            .map("spec");
 
     assertThat(pod.list("imagePullSecrets")).isEqualTo(cluster.pod().imagePullSecrets());
     assertThat(pod.list("tolerations")).isEqualTo(cluster.pod().tolerations());
@@ -83,24 +86,30 @@ class JobManifestTest {
   }
 
   @Test
-  void inheritsOnlyTheMeshOptOutOfTheDatabasePods() {
+  void inheritsTheMetadataOfTheDatabasePodsUnlessItInjectsSomething() {
     ClusterSpec cluster =
         ClusterSpec.read(
             Doc.of(
                 """
                 {podSpec: {metadata: {
                   labels: {team: a, sidecar.istio.io/inject: "false", kuma.io/sidecar-injection: enabled},
-                  annotations: {note: b, linkerd.io/inject: disabled}}}}
+                  annotations: {note: b, linkerd.io/inject: disabled, prometheus.io/scrape: "true",
+                    vault.hashicorp.com/agent-inject: "true",
+                    container.apparmor.security.beta.kubernetes.io/aerospike-server: unconfined}}}}
                 """));
     BackupJobSettings own = BackupJobSettings.read(Doc.of("{metadata: {labels: {own: c}}}"));
 
     JsonObject pod =
-        template(SampleJobs.S3, own.beside(cluster).document(), BACKUP).map("metadata");
+        template(
+                SampleJobs.S3,
+                own.beside(cluster, cluster.pod().metadata().labels()).document(),
+                BACKUP)
+            .map("metadata");
 
     assertThat(pod.map("labels").texts())
-        .containsKeys("sidecar.istio.io/inject", "own")
-        .doesNotContainKeys("team", "kuma.io/sidecar-injection");
-    assertThat(pod.map("annotations").texts()).containsOnlyKeys("linkerd.io/inject");
+        .containsKeys("sidecar.istio.io/inject", "own", "team")
+        .doesNotContainKeys("kuma.io/sidecar-injection");
+    assertThat(pod.map("annotations").texts()).containsOnlyKeys("linkerd.io/inject", "note");
   }
 
   @Test

@@ -5,22 +5,34 @@ import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.TestPod;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.PodSelector;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A completed cluster whose preflight pods a test controls. */
 final class PreflightFixture {
@@ -37,6 +49,8 @@ final class PreflightFixture {
   final TestCluster cluster;
   private final ClusterSpec original;
   private List<ObservedPod> pods = List.of();
+  private final Map<String, Failure> rejections = new TreeMap<>();
+  private final Map<ObjectKind, Reading<List<PodSelector>>> selectors = new TreeMap<>();
 
   PreflightFixture(String settings) {
     original = ClusterSpec.read(Clusters.specDocument(3).overlaidBy(Doc.of(settings)));
@@ -80,10 +94,43 @@ final class PreflightFixture {
         List.of(
             pod()
                 .ready(false)
+                .creationTime(Optional.of(cluster.now()))
                 .network(
                     new ObservedPod.Network(node, none, none, 3000, Optional.empty(), false, none))
                 .containers(new ObservedPod.Containers(server, Optional.of(problem), none, none))
                 .build());
+    return this;
+  }
+
+  /** Adds a ready pod beside one that has found no room. */
+  PreflightFixture withReadySmallPod() {
+    String name = preflights().getFirst().nextPod().orElseThrow().ref().name();
+    pods = List.of(pods.getFirst(), TestPod.named(name).ready(true).build());
+    return this;
+  }
+
+  /** Rejects the dry run of each size in turn, until one is admitted or none is left. */
+  PreflightFixture rejecting(FailureReason reason, Predicate<SchedulingConstraints> refuses) {
+    for (Manifest pod : preflights().getFirst().sizes().inOrder()) {
+      if (!refuses.test(SchedulingConstraints.read(pod.body().map("spec")))) {
+        break;
+      }
+      rejections.put(pod.ref().name(), new Failure.Rejected(reason, "refused by admission"));
+    }
+    return this;
+  }
+
+  PreflightFixture withoutRejections() {
+    rejections.clear();
+    return this;
+  }
+
+  /** Lists the objects of a kind, one for each selector. */
+  PreflightFixture withSelectors(ObjectKind kind, String... all) {
+    ObjectRef ref = new ObjectRef(kind, "own");
+    selectors.put(
+        kind,
+        new Reading.Known<>(Stream.of(all).map(one -> new PodSelector(ref, Doc.of(one))).toList()));
     return this;
   }
 
@@ -115,7 +162,14 @@ final class PreflightFixture {
   }
 
   ObservedCluster observed() {
-    return cluster.observed().withPreflightPods(pods);
+    ObservedCluster observed =
+        cluster.observed().withPreflightPods(pods).withPreflightRejections(rejections);
+    for (var kind : selectors.entrySet()) {
+      observed =
+          observed.withUnwatched(
+              observed.unwatched().withSelectors(kind.getKey(), kind.getValue()));
+    }
+    return observed;
   }
 
   /**

@@ -4,9 +4,15 @@ import static io.acko.domain.policy.preflight.PreflightFixture.NEW_IMAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.manifest.SchedulingConstraints;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PreflightPodPolicyTest {
+  private static final String MORE_CPU =
+      "{podSpec: {aerospikeContainer: {resources: {requests: {cpu: 2}}}}}";
   private static final String MORE_FILES = "aerospikeConfig: {service: {proto-fd-max: 20000}}";
 
   @ParameterizedTest
@@ -148,6 +156,107 @@ class PreflightPodPolicyTest {
             scrapeCommand(
                 test.change("{monitoring: {env: [{name: AGENT_PROMETHEUS, value: false}]}}")))
         .isEmpty();
+  }
+
+  @Test
+  void requestsNothingIfTheResourcesAndThePlacementStay() {
+    SchedulingConstraints pod = next(sized().change(NEW_IMAGE));
+
+    assertThat(pod.request("cpu")).isZero();
+    assertThat(pod.request("memory")).isZero();
+    assertThat(pod.quotaUsage("limits.memory").longValue()).isGreaterThan(8L << 30);
+  }
+
+  @Test
+  void requestsAsLittleAsALimitRangeAllows() {
+    PreflightFixture test = sized().change(NEW_IMAGE);
+    test.rejecting(FailureReason.LIMIT_RANGE_VIOLATED, pod -> pod.request("memory").signum() == 0);
+
+    assertThat(next(test).request("memory").longValue()).isBetween(1L, 128L << 20);
+  }
+
+  @Test
+  void replacesAPendingPodOnlyIfASmallerOneMayBeAdmittedByNow() {
+    PodProblem noRoom = PodProblem.ofPod("Unschedulable", "Insufficient cpu");
+    PreflightFixture test = sized().change(NEW_IMAGE).withPod(noRoom);
+    test.cluster.later(Duration.ofMinutes(2));
+    assertThat(test.steps()).isEmpty();
+
+    test.withoutPod()
+        .rejecting(FailureReason.LIMIT_RANGE_VIOLATED, pod -> pod.request("memory").signum() == 0);
+    assertThat(test.withPod(noRoom).steps()).isEmpty();
+
+    test.cluster.later(Duration.ofMinutes(2));
+    assertThat(test.steps()).containsExactly("Delete Pod");
+  }
+
+  @Test
+  void aSmallPodFollowsAFullSizePodThatHasNoRoomAndIsNoEvidenceOfRoom() {
+    PreflightFixture test = sized().change(MORE_CPU);
+    assertThat(next(test).request("cpu")).isGreaterThanOrEqualTo(BigDecimal.TWO);
+
+    test.withPod(PodProblem.ofPod("Unschedulable", "Insufficient cpu"));
+    assertThat(next(test).request("cpu")).isZero();
+
+    Preflight preflight = test.withReadySmallPod().preflights().getFirst();
+    assertThat(preflight.hasPassed()).isTrue();
+    assertThat(preflight.schedulerRejection()).isPresent();
+    assertThat(preflight.node()).isEmpty();
+    assertThat(test.steps()).doesNotContain("Delete Pod");
+  }
+
+  @Test
+  void noSmallPodHidesThatALimitRangeRefusesTheNewResources() {
+    PreflightFixture test = sized().change(MORE_CPU);
+    test.rejecting(FailureReason.LIMIT_RANGE_VIOLATED, pod -> pod.request("cpu").intValue() >= 2);
+
+    assertThat(next(test).request("cpu")).isGreaterThanOrEqualTo(BigDecimal.TWO);
+  }
+
+  @Test
+  void podHasTheLabelsByWhichNothingSelectsIt() {
+    PreflightFixture test =
+        new PreflightFixture("{}")
+            .change(
+                """
+                {podSpec: {metadata: {labels: {team: a, app: b, tier: c, apart: d, old: e,
+                   app.kubernetes.io/instance: demo}},
+                 affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
+                   {topologyKey: zone, labelSelector: {matchLabels: {apart: d}}}]}}}}
+                """)
+            .withSelectors(
+                ObjectKind.SERVICE,
+                "{matchLabels: {app: b}}",
+                "{matchLabels: {team: a, other: x}}");
+    assertThat(labels(test)).doesNotContainKey("team");
+
+    test.withSelectors(
+        ObjectKind.POD_DISRUPTION_BUDGET,
+        "{matchExpressions: [{key: tier, operator: Exists}]}",
+        "{matchLabels: {old: e}, matchExpressions: [{key: app, operator: DoesNotExist}]}");
+
+    assertThat(labels(test))
+        .containsKey("team")
+        .doesNotContainKeys("app", "tier", "apart", "old", ObjectNames.INSTANCE_LABEL);
+  }
+
+  private static Map<String, String> labels(PreflightFixture test) {
+    return test.preflights().getFirst().manifest().body().map("metadata").map("labels").texts();
+  }
+
+  private static PreflightFixture sized() {
+    return new PreflightFixture(
+        """
+        {monitoring: {enabled: true, resources: {requests: {cpu: 50m}}},
+         podSpec: {aerospikeContainer: {resources: {requests: {cpu: 1}, limits: {memory: 8Gi}}},
+           sidecars: [{name: a, image: i, resources: {limits: {memory: 1Gi}}}],
+           initContainers: [{name: b, image: i, resources: {requests: {memory: 1Gi}}}]}}
+        """);
+  }
+
+  private static SchedulingConstraints next(PreflightFixture test) {
+    return SchedulingConstraints.read(
+        test.preflights().getFirst().nextPod().orElseThrow().body().map("spec"));
   }
 
   private static List<String> scrapeCommand(PreflightFixture test) {

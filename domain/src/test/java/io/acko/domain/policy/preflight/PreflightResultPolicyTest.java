@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
@@ -16,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PreflightResultPolicyTest {
+  private static final PodProblem NO_ROOM = PodProblem.ofPod("Unschedulable", "Too many pods");
+
   private final PreflightFixture test = PreflightFixture.upgrading();
 
   @Test
@@ -66,14 +69,65 @@ class PreflightResultPolicyTest {
   }
 
   @Test
-  void skipsAPodThatCannotBeScheduled() {
-    test.withPod(PodProblem.ofPod("Unschedulable", "Insufficient memory"));
+  void waitsWithoutAFailureIfEvenASmallPodCannotBeScheduled() {
+    test.withPod(NO_ROOM).cluster.later(Duration.ofHours(1));
+    test.reconcile();
+
+    assertThat(test.steps()).isEmpty();
+    assertThat(test.cluster.status().toString())
+        .contains("Too many pods", "spec.lifecycle.preflight");
+    assertThat(test.cluster.status().lastReconcileError()).isEmpty();
+    assertThat(test.withPod(true).steps()).contains("Apply StatefulSet");
+  }
+
+  @Test
+  void waitsUntilAQuotaAdmitsThePodInSomeSize() {
+    test.rejecting(FailureReason.QUOTA_EXCEEDED, _ -> true).reconcile();
+
+    assertThat(test.steps()).isEmpty();
+    assertThat(test.cluster.status().toString())
+        .contains("refused by admission", "spec.lifecycle.preflight");
+    assertThat(test.withoutRejections().steps()).containsExactly("Apply Pod");
+  }
+
+  @Test
+  void aKillUnderALoweredMemoryLimitIsNoFailureOfTheChange() {
+    PreflightFixture limited =
+        new PreflightFixture(
+                "{podSpec: {aerospikeContainer: {resources: {limits: {memory: 8Gi}}}}}")
+            .change(PreflightFixture.NEW_IMAGE);
+    PodProblem killed = PodProblem.terminated("aerospike-server", "OOMKilled", 137, "");
+
+    assertThat(limited.withPod(killed).preflights().getFirst().shortage()).isEmpty();
+
+    limited
+        .withoutPod()
+        .rejecting(
+            FailureReason.QUOTA_EXCEEDED,
+            pod -> pod.quotaUsage("limits.memory").longValue() > 1L << 30);
+    limited.withPod(killed).reconcile();
+
+    assertThat(limited.cluster.status().toString()).contains("lower memory limit");
+    assertThat(limited.cluster.status().lastReconcileError()).isEmpty();
+  }
+
+  @Test
+  void aChangeThatMayRepairAPodDoesNotWaitForRoom() {
+    test.withPod(NO_ROOM).cluster.pod("demo-0-2").down("CrashLoopBackOff");
 
     assertThat(test.steps()).contains("Apply StatefulSet");
-    assertThat(warnings(test.reconcile()))
-        .singleElement()
-        .asString()
-        .contains("PreflightSkipped", "Insufficient memory");
+    assertThat(warnings(test.reconcile()).toString())
+        .contains("PreflightSkipped", "may repair demo-0-2", "Too many pods");
+  }
+
+  @Test
+  void reportsThatAClusterWithoutAServerGetsNoPreflight() {
+    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("CrashLoopBackOff"));
+    test.cluster.withSpec(test.cluster.spec());
+    test.change("{aerospikeConfig: {service: {proto-fd-max: 20000}}}");
+
+    assertThat(warnings(test.reconcile()).toString())
+        .contains("PreflightSkipped", "No server is running");
   }
 
   @Test

@@ -73,7 +73,7 @@ class SchedulingCheckTest {
 
   @Test
   void rollsWithoutRoomForThePreflightPod() {
-    change(MEMORY.formatted("14Gi")).withPod(NO_ROOM);
+    change(MEMORY.formatted("14Gi")).withPod(NO_ROOM).withReadySmallPod();
     assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
   }
 
@@ -112,7 +112,7 @@ class SchedulingCheckTest {
   @Test
   void countsNoPodThatTheSchedulerWouldPreempt() {
     priorityOfNeighbor = -10;
-    change(MEMORY.formatted("15Gi")).withPod(NO_ROOM);
+    change(MEMORY.formatted("15Gi")).withPod(NO_ROOM).withReadySmallPod();
     assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
   }
 
@@ -168,7 +168,7 @@ class SchedulingCheckTest {
 
   @Test
   void letsAChangeThroughThatMayRepairABrokenPod() {
-    change(MEMORY.formatted("15Gi")).withPod(NO_ROOM);
+    change(MEMORY.formatted("15Gi")).withPod(NO_ROOM).withReadySmallPod();
     test.cluster.pod("demo-0-2").down("OOMKilled");
     assertThat(waitMessage()).contains("demo-0-0");
 

@@ -4,6 +4,7 @@ import io.acko.adapters.cli.output.ClusterReport;
 import io.acko.application.port.kubernetes.BackupClient;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.application.port.kubernetes.JobRepository;
+import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.usecase.EditCluster;
 import io.acko.application.usecase.ForceRetry;
 import io.acko.application.usecase.PlanCluster;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
  * @param reader reads the stored resource and its events
  * @param backups creates and reads backups, restores and schedules
  * @param jobs runs the Job that lists a store
+ * @param unwatched reads the Services and PDBs that could select the pod of that Job
  * @param namespace the default namespace of the kubeconfig context
  * @param disconnect closes the connection
  */
@@ -37,6 +39,7 @@ public record CliServices(
     ClusterReader reader,
     BackupClient backups,
     JobRepository jobs,
+    UnwatchedResourceReader unwatched,
     String namespace,
     Runnable disconnect)
     implements AutoCloseable {

@@ -15,8 +15,11 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.InheritedLabels;
 import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
@@ -92,7 +95,13 @@ final class ListBackupsCommand extends StoreCommand {
             .destination()
             .orElseThrow(() -> new UsageException("the schedule has no valid store"));
     JsonObject cluster = services.reader().stored(key).found().orElse(JsonObject.EMPTY);
-    BackupJobSettings job = store.job().beside(ClusterSpec.read(cluster.map("spec")));
+    ClusterSpec database = ClusterSpec.read(cluster.map("spec"));
+    UnwatchedResources selectors =
+        services
+            .unwatched()
+            .read(key, InheritedLabels.addTo(UnwatchedResourceQuery.NOTHING, database));
+    BackupJobSettings job =
+        store.job().beside(database, InheritedLabels.ofJob(database, selectors, store.job()));
     List<List<String>> rows = new ArrayList<>();
     while (true) {
       String jobName = "acko-list-" + UUID.randomUUID().toString().substring(0, 8);

@@ -15,6 +15,9 @@ import java.util.function.LongSupplier;
 /**
  * Lists all PDBs or Services of a Kubernetes namespace, and keeps their selectors for a short time.
  * The clusters of a namespace share one list, and so do the many reconciles of a rolling restart.
+ *
+ * <p>Services are not kept. They are read only before a pod is created, and a Service that was
+ * missed would route clients to that pod.
  */
 final class PodSelectorLists {
   /** Shorter than the time between two reconciles of an idle cluster, so each has a new list. */
@@ -46,7 +49,9 @@ final class PodSelectorLists {
         items
             .apply(path)
             .map(all -> all.stream().flatMap(one -> PodSelector.read(kind, one).stream()).toList());
-    read.known().ifPresent(found -> lists.put(path, new Listed(found, now + CACHE_TIME.toNanos())));
+    read.known()
+        .filter(_ -> kind != ObjectKind.SERVICE)
+        .ifPresent(found -> lists.put(path, new Listed(found, now + CACHE_TIME.toNanos())));
     return read;
   }
 }

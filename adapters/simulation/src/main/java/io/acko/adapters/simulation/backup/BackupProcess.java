@@ -52,6 +52,7 @@ public final class BackupProcess implements ReconcileExecutor {
             new StoreBackupRepository(engine, kubernetes.api(), CACHE_LAG, this::changed),
             bug.apply(new StoreJobRepository(kubernetes.api())),
             clusters.observer(),
+            clusters.unwatchedReader(),
             clusters.infoReader(),
             new UnixCronCalendar(),
             clusters.leadership(),

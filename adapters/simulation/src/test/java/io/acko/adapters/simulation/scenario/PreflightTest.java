@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -108,36 +111,62 @@ class PreflightTest {
 
   @Test
   @Tag("full")
-  void proceedsWithOneEventIfAQuotaHasNoRoom() {
-    cluster
-        .env()
-        .kubernetes()
-        .store()
-        .admit(
-            (_, key, _) ->
-                Optional.of(WriteResponse.Rejected.because(403, "Forbidden", "exceeded quota"))
-                    .filter(
-                        _ ->
-                            ObjectNames.isPreflightPod(new ObjectRef(ObjectKind.POD, key.name()))));
+  void asksForLessIfAQuotaHasNoRoom() {
+    refusePreflightPods(
+        "exceeded quota",
+        pod -> SchedulingConstraints.read(pod.map("spec")).request("memory").signum() > 0);
     cluster.spec().image(NEW_IMAGE);
 
     assertRolledOut();
-    assertThat(cluster.events("PreflightSkipped")).hasSize(1);
+
+    assertThat(preflights).isEqualTo(1);
+    assertThat(cluster.events("PreflightSkipped")).isEmpty();
     assertThat(cluster.events("ReconcileError")).isEmpty();
   }
 
   @Test
+  void waitsUntilAQuotaHasRoomForASmallPod() {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    refusePreflightPods("exceeded quota", _ -> isFull.get());
+    cluster.spec().image(NEW_IMAGE);
+    apply();
+
+    assertWaitsForRoom();
+
+    isFull.set(false);
+    cluster.advance(Duration.ofMinutes(1));
+    assertThat(preflights).isEqualTo(1);
+    assertRolledOut();
+  }
+
+  @Test
   @Tag("full")
-  void proceedsWithOneEventIfThePodCannotBeScheduled() {
+  void waitsBeyondItsDeadlineUntilThePodCanBeScheduled() {
     List<String> nodes = List.copyOf(cluster.env().kubernetes().schedulableNodes());
     nodes.forEach(node -> cluster.env().kubernetes().cordon(node, true));
-    cluster.edit(spec -> spec.image(NEW_IMAGE));
-    cluster.withTimeout(SETTLE_TIME).await(() -> !cluster.events("PreflightSkipped").isEmpty());
-    nodes.forEach(node -> cluster.env().kubernetes().cordon(node, false));
+    cluster.spec().image(NEW_IMAGE);
+    apply();
 
+    assertWaitsForRoom();
+
+    nodes.forEach(node -> cluster.env().kubernetes().cordon(node, false));
     assertRolledOut();
     assertThat(preflights).isEqualTo(1);
-    assertThat(cluster.events("PreflightSkipped")).hasSize(1);
+  }
+
+  @Test
+  @Tag("full")
+  void namesTheWayOutIfAPolicyRefusesThePod() {
+    refusePreflightPods("admission webhook \"policy\" denied the request: no bare pods", _ -> true);
+    cluster.spec().image(NEW_IMAGE);
+    apply();
+
+    assertThat(readyPods()).isEqualTo(original);
+    assertThat(cluster.status().lastReconcileError())
+        .contains("no bare pods", "set spec.lifecycle.preflight to false");
+
+    cluster.spec().preflight(false);
+    assertRolledOut();
   }
 
   @Test
@@ -153,6 +182,27 @@ class PreflightTest {
     assertThat(readyPods()).isEqualTo(original);
     assertThat(cluster.status().lastReconcileError())
         .contains("Preflight failed", ObjectNames.EXPORTER_CONTAINER);
+  }
+
+  private void refusePreflightPods(String message, Predicate<JsonObject> refuses) {
+    cluster
+        .env()
+        .kubernetes()
+        .store()
+        .admit(
+            (_, key, pod) ->
+                Optional.of(WriteResponse.Rejected.because(403, "Forbidden", message))
+                    .filter(
+                        _ ->
+                            ObjectNames.isPreflightPod(new ObjectRef(ObjectKind.POD, key.name()))
+                                && refuses.test(pod)));
+  }
+
+  private void assertWaitsForRoom() {
+    assertThat(readyPods()).isEqualTo(original);
+    assertThat(cluster.status().toString()).contains("no room for the pod that tests it");
+    assertThat(cluster.events("PreflightSkipped")).isEmpty();
+    assertThat(cluster.events("ReconcileError")).isEmpty();
   }
 
   private void assertRolledOut() {
