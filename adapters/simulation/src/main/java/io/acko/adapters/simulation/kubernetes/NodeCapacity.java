@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * The scheduling capacity of a Kubernetes node.
  *
- * @param pods the maximum number of pods
+ * @param pods how many pods its CPU and memory suffice for. A pod with requests of zero fits in
+ *     addition, unless this is 0
  * @param taint the key of its {@code NoSchedule} taint, if any
  */
 public record NodeCapacity(int pods, Optional<String> taint) {
@@ -31,7 +32,7 @@ public record NodeCapacity(int pods, Optional<String> taint) {
 
   /** Whether a pod with this spec fits next to the given number of pods. */
   boolean fits(JsonObject spec, long others) {
-    return others < pods
+    return (others < pods || (pods > 0 && requestsNothing(spec)))
         && fitsSomeNode(spec)
         && taint.stream().allMatch(key -> tolerates(spec, key));
   }
@@ -47,6 +48,12 @@ public record NodeCapacity(int pods, Optional<String> taint) {
                         .or(() -> one.text("resources", "limits", "memory"))
                         .stream())
             .noneMatch(memory -> Quantity.isLarger(memory, MEMORY));
+  }
+
+  private static boolean requestsNothing(JsonObject spec) {
+    return spec.objects("containers")
+        .map(one -> one.map("resources").map("requests"))
+        .allMatch(requests -> requests.has("cpu", "0") && requests.has("memory", "0"));
   }
 
   private static boolean requiresEmptyZone(JsonObject spec) {
