@@ -119,15 +119,9 @@ public final class SuccessorCheck {
       return Optional.empty();
     }
     return request.pods().stream()
-        .flatMap(pod -> obstacle(observed, facts.get(), pod).stream())
+        .flatMap(
+            pod -> obstacle(observed, facts.get(), pod, description + " is waiting: ").stream())
         .findFirst()
-        .map(
-            cause ->
-                new Problem(
-                        cause.reason(),
-                        cause.subject(),
-                        description + " is waiting: " + cause.message())
-                    .withAction(cause.action()))
         .map(problem -> new WaitReason(problem, Optional.of(RECHECK)));
   }
 
@@ -137,20 +131,21 @@ public final class SuccessorCheck {
   }
 
   private static Optional<Problem> obstacle(
-      ObservedCluster cluster, SuccessorFacts facts, String pod) {
+      ObservedCluster cluster, SuccessorFacts facts, String pod, String prefix) {
     ObservedCluster observed = cluster.withUnwatched(facts.placement());
     PodAdmission admission =
         facts.admissions().getOrDefault(pod, new PodAdmission.Unknown("it was not checked yet"));
     Reading<PodPlacement> placement = placement(observed, pod);
     return switch (admission) {
-      case PodAdmission.Unknown(String why) -> Optional.of(unknown(pod, why));
+      case PodAdmission.Unknown(String why) -> Optional.of(unknown(prefix, pod, why));
       case PodAdmission.Refused(Failure failure) when !isOnlyCountedTwice(placement, failure) ->
-          Optional.of(refused(pod, failure));
+          Optional.of(refused(prefix, pod, failure));
       case PodAdmission.Refused _, PodAdmission.Admitted _ ->
           switch (placement) {
-            case Reading.Unknown<PodPlacement>(String why) -> Optional.of(unknown(pod, why));
+            case Reading.Unknown<PodPlacement>(String why) ->
+                Optional.of(unknown(prefix, pod, why));
             case Reading.Known<PodPlacement>(PodPlacement known) ->
-                known.obstacle().map(why -> unschedulable(pod, why));
+                known.obstacle().map(why -> unschedulable(prefix, pod, why));
           };
     };
   }
@@ -163,27 +158,33 @@ public final class SuccessorCheck {
         && !placement.map(one -> QuotaCheck.admitsSuccessor(one, failure.message())).is(false);
   }
 
-  private static Problem refused(String pod, Failure failure) {
+  private static Problem refused(String prefix, String pod, Failure failure) {
     String advice =
         RejectionAdvice.of(failure.reason()).orElse("correct the cause that the message names");
     return new Problem(
             Reason.SUCCESSOR_CANNOT_START,
             pod,
-            "the API server would refuse to create " + pod + " again: " + failure.message())
+            prefix
+                + "the API server would refuse to create "
+                + pod
+                + " again: "
+                + failure.message())
         .withAction(advice + "; " + OVERRIDE);
   }
 
-  private static Problem unschedulable(String pod, String why) {
+  private static Problem unschedulable(String prefix, String pod, String why) {
     return new Problem(
-            Reason.SUCCESSOR_CANNOT_START, pod, pod + " could not be scheduled again: " + why)
+            Reason.SUCCESSOR_CANNOT_START,
+            pod,
+            prefix + pod + " could not be scheduled again: " + why)
         .withAction("provide such a Kubernetes node; " + OVERRIDE);
   }
 
-  private static Problem unknown(String pod, String why) {
+  private static Problem unknown(String prefix, String pod, String why) {
     return new Problem(
         Reason.SUCCESSOR_UNKNOWN,
         pod,
-        "it is unknown whether " + pod + " could start again: " + why);
+        prefix + "it is unknown whether " + pod + " could start again: " + why);
   }
 
   /**

@@ -3,7 +3,6 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.topology.RackStatefulSet;

@@ -2,7 +2,6 @@ package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;

@@ -4,7 +4,6 @@ import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
-import io.acko.domain.policy.DisruptionPlanner;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;

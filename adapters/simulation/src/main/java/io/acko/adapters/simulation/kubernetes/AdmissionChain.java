@@ -10,9 +10,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * What the API server does with a create or an update before it stores the object, whoever sends
- * it. The order is mutating admission, validation, and validating admission, which ends with the
- * quotas.
+ * What the API server does with a create or an update before it stores the object, for every
+ * client. The order is mutating admission, validation, and validating admission, which ends with
+ * the quotas.
  */
 final class AdmissionChain {
 

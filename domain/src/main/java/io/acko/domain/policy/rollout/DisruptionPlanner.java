@@ -1,4 +1,4 @@
-package io.acko.domain.policy;
+package io.acko.domain.policy.rollout;
 
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.disruption.DisruptionCheckResult;
@@ -11,6 +11,8 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.status.DisruptionType;

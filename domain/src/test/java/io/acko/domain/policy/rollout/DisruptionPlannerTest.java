@@ -1,4 +1,4 @@
-package io.acko.domain.policy;
+package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
