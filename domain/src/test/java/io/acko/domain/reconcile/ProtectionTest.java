@@ -151,7 +151,10 @@ class ProtectionTest {
     List<ObjectRef> needed =
         List.of(names.configMap(0), names.headlessService(), ObjectNames.podService(POD));
     needed.forEach(cluster::withoutObject);
-    assertThat(cluster.reconcile().plan().steps()).as("no pod is starting").isEmpty();
+    if (edit == Edit.PAUSED) {
+      // In the other modes, the objects are repaired even if no pod needs them yet.
+      assertThat(cluster.reconcile().plan().steps()).as("no pod is starting").isEmpty();
+    }
 
     cluster.pod(POD).server(ServerContainerState.ABSENT);
 

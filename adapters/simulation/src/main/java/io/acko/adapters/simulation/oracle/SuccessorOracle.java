@@ -8,8 +8,8 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.DisruptionType;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Checks that the operator restarts no serving pod whose successor the simulated Kubernetes would
@@ -24,7 +24,7 @@ public final class SuccessorOracle implements Oracle {
   private final OracleViolations violations;
 
   /** The pods of the recorded restart that had no successor when the reconcile began. */
-  private final Set<ObjectKey> obstructed = new HashSet<>();
+  private final List<ObjectKey> obstructed = new ArrayList<>();
 
   public SuccessorOracle(
       SimulatedKubernetes kubernetes, DelayedWriteDetector late, OracleViolations violations) {

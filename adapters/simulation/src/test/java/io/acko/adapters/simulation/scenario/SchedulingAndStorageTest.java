@@ -32,10 +32,26 @@ class SchedulingAndStorageTest {
 
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(5);
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void selectorThatMatchesNoNodeStopsNoPodAndCanBeReverted(boolean preflight) {
-    cluster.spec().size(2).preflight(preflight);
+  /**
+   * An autoscaler would add a Kubernetes node for the Pending pod, so the user may ask for this.
+   */
+  @Test
+  void withoutPreflightSuchASelectorCostsOnePodUntilItIsReverted() {
+    cluster.spec().size(2).preflight(false);
+    create();
+
+    cluster.spec().unschedulable(true);
+    apply();
+    assertThat(readyPods()).hasSize(1);
+
+    cluster.spec().unschedulable(false);
+    apply();
+    assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
+  }
+
+  @Test
+  void selectorThatMatchesNoNodeStopsNoPodAndCanBeReverted() {
+    cluster.spec().size(2);
     List<String> original = create();
 
     cluster.spec().unschedulable(true);

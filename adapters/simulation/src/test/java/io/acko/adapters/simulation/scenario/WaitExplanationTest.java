@@ -90,7 +90,8 @@ class WaitExplanationTest {
     cluster.create().awaitPhase(ClusterPhase.COMPLETED);
     rejection = Optional.of(QUOTA);
 
-    cluster.edit(spec -> spec.protoFdMax(20_000));
+    // With the preflight, the operator would not have stopped the pod.
+    cluster.edit(spec -> spec.protoFdMax(20_000).preflight(false));
 
     awaitReason("demo-0-2: StatefulSet demo-0 cannot create it: " + QUOTA);
   }
