@@ -97,6 +97,20 @@ public record SchedulingConstraints(
         limits);
   }
 
+  /** Returns a copy that has the requests and limits of another pod. */
+  public SchedulingConstraints withResourcesOf(SchedulingConstraints other) {
+    return new SchedulingConstraints(
+        nodeSelector,
+        nodeAffinity,
+        podAffinity,
+        podAntiAffinity,
+        tolerations,
+        spread,
+        priorityClass,
+        other.requests,
+        other.limits);
+  }
+
   /** Returns the requested amount of a resource. */
   public BigDecimal request(String resource) {
     return requests.getOrDefault(resource, BigDecimal.ZERO);

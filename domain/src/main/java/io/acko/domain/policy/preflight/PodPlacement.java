@@ -15,6 +15,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
  *
  * <p>Any other node must meet all constraints. The pod's own node is judged only by the constraints
  * that change, because the scheduler has accepted the others. If the pod is about to stop, the
- * present labels, taints and readiness of its own node count as well.
+ * present labels, taints and readiness of its own node count as well, and so does the present
+ * spread.
  *
  * @param preflights the preflights of the change, whose pods show what the real scheduler does
  * @param stopsNow false if a change is judged before it is applied
@@ -65,8 +67,7 @@ record PodPlacement(
             .pod(observed.resource().key().namespace(), pod)
             .map(found -> SchedulingConstraints.read(found.map("spec")))
             .orElse(template);
-    // Mutating admission has added these to the running pod, and would add them again.
-    List<JsonObject> specified =
+    SchedulingConstraints specified =
         observed
             .spec()
             .rack(set.id())
@@ -74,13 +75,44 @@ record PodPlacement(
                 rack ->
                     SchedulingConstraints.applied(
                         observed.resource(), set.id(), DefaultSecurityContext.of(observed, rack)))
-            .orElse(template)
-            .tolerations();
+            .orElse(template);
+    // What mutating admission has changed in the running pod, it would change in the successor.
     List<JsonObject> added =
-        running.tolerations().stream().filter(one -> !specified.contains(one)).toList();
-    SchedulingCheck.Change change =
-        new SchedulingCheck.Change(set, running, template.withMoreTolerations(added));
+        running.tolerations().stream()
+            .filter(one -> !specified.tolerations().contains(one))
+            .toList();
+    SchedulingConstraints successor = template.withMoreTolerations(added);
+    if (keepsResources(observed, set, pod, specified)) {
+      successor = successor.withResourcesOf(running);
+    }
+    SchedulingCheck.Change change = new SchedulingCheck.Change(set, running, successor);
     return new PodPlacement(observed, facts, List.of(), change, pod, /* stopsNow= */ true);
+  }
+
+  /**
+   * Returns whether the pod is known to come from a template with the present requests and limits.
+   */
+  private static boolean keepsResources(
+      ObservedCluster observed, RackStatefulSet set, String name, SchedulingConstraints applied) {
+    Optional<ObservedPod> pod = observed.pod(name);
+    if (pod.filter(DesiredRevision.of(set.object())::hasPodSpecOf).isPresent()) {
+      return true;
+    }
+    SchedulingConstraints template = SuccessorCheck.template(set);
+    Optional<DesiredRevision> appliedRevision =
+        observed
+            .resource()
+            .status()
+            .appliedSpec()
+            .map(observed.resource()::withSpec)
+            .flatMap(
+                resource ->
+                    resource
+                        .spec()
+                        .rack(set.id())
+                        .map(rack -> DesiredRevision.of(resource, rack, set.object())));
+    return template.withResourcesOf(applied).equals(template)
+        && appliedRevision.flatMap(revision -> pod.filter(revision::hasPodSpecOf)).isPresent();
   }
 
   /** Adds what must be read to place these pods with any of these constraints. */
@@ -209,11 +241,17 @@ record PodPlacement(
               !before().podAntiAffinity().contains(term),
               node -> membersBeside(node, term) == 0));
     }
+    // A zone or a node that was added since can upset the spread. But if admission changes the
+    // pod's selectors, it is unknown which nodes the scheduler counts.
+    boolean recounts =
+        stopsNow
+            && after().nodeSelector().equals(before().nodeSelector())
+            && after().nodeAffinity().equals(before().nodeAffinity());
     for (JsonObject spread : after().spread()) {
       all.add(
           new Constraint(
               "meets the topology spread constraint on " + topologyKey(spread),
-              !before().spread().contains(spread),
+              recounts || !before().spread().contains(spread),
               spreadsEvenly(spread)));
     }
     all.addAll(volumes());
@@ -317,6 +355,9 @@ record PodPlacement(
   private Predicate<JsonObject> spreadsEvenly(JsonObject spread) {
     Map<String, Long> members = new TreeMap<>();
     for (JsonObject node : facts.nodes()) {
+      if (after().spread().stream().anyMatch(one -> domain(node, one).isEmpty())) {
+        continue; // The scheduler counts only nodes that have the labels of all constraints.
+      }
       if (spread.has("nodeAffinityPolicy", "Ignore")
           || (matches(after().nodeSelectorAsAffinity(), node)
               && matches(after().nodeAffinity(), node))) {

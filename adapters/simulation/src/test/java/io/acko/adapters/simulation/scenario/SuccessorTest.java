@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.Restriction;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
@@ -83,6 +88,17 @@ class SuccessorTest {
     kubernetes.nodes().forEach(node -> kubernetes.setCapacity(node, NodeCapacity.tainted("gpu")));
 
     requireWait("taints");
+  }
+
+  @Test
+  void aRestartThatWaitsDoesNotBlockADrain() {
+    kubernetes.nodes().forEach(node -> kubernetes.cordon(node, true));
+    requireWait("cordoned");
+    ObjectKey pod = new ObjectKey(Kinds.POD, SimulationEnvironment.CLUSTER.namespace(), "demo-0-1");
+
+    assertThat(
+            new EvictionApi(kubernetes.store()).evict(StoreWriter.DRAIN, pod, WriteCondition.ANY))
+        .isNotInstanceOf(WriteResponse.Rejected.class);
   }
 
   @Test
