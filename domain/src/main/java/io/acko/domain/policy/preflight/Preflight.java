@@ -59,6 +59,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   /** The start of the message of a failed preflight. */
   private static final String FAILED = "Preflight failed, change not applied: ";
 
+  /** The end of the message if the cause may not be part of the change. */
+  private static final String WAY_OUT =
+      ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested";
+
   /** The rejections that can depend on the requests and limits, or on another policy for pods. */
   private static final Set<FailureReason> REFUSALS =
       Set.of(
@@ -116,10 +120,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     }
 
     return new StepOutcome.Failed(
-        new Failure.Rejected(
-            failure.reason(),
-            failure.message()
-                + ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested"));
+        new Failure.Rejected(failure.reason(), failure.message() + WAY_OUT));
   }
 
   private static List<Preflight> ofUntested(ObservedCluster observed, ComputationCache cache) {
@@ -289,24 +290,30 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                     : problem.text());
   }
 
-  /** Returns why the change proceeds untested. */
+  /**
+   * Returns why the change proceeds although the pod has not passed. Unless the change may repair a
+   * database pod, the server must have run: only that tests the image and the configuration.
+   */
   Optional<String> skipReason() {
-    Optional<String> inconclusive =
-        problem()
-            .filter(this::isInconclusive)
-            .map(problem -> "The preflight pod gave no result: " + describe(problem));
-    return inconclusive.or(() -> shortage().flatMap(this::asCure));
+    Optional<String> inconclusive = problem().filter(this::isInconclusive).map(Preflight::describe);
+    if (inconclusive.isPresent() && pod().filter(ObservedPod::isServerReady).isPresent()) {
+      return Optional.of("The preflight pod gave no result: " + inconclusive.get());
+    }
+    return inconclusive
+        .map("gave no result: "::concat)
+        .or(() -> shortage().map("has no room: "::concat))
+        .flatMap(this::asCure);
   }
 
-  /** The repair of a broken pod does not wait for room. */
-  private Optional<String> asCure(String shortage) {
+  /** The repair of a broken pod does not wait for a preflight that cannot run. */
+  private Optional<String> asCure(String obstacle) {
     return observed.pods().stream()
         .filter(pod -> pod.isFailing() && !pod.isServerReady())
         .findFirst()
         .map(
             pod ->
-                "The change may repair %s, and the preflight pod has no room: %s"
-                    .formatted(pod.name(), shortage));
+                "The change may repair %s, and the preflight pod %s"
+                    .formatted(pod.name(), obstacle));
   }
 
   /**
@@ -430,7 +437,11 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   Optional<Failure> failure(Instant now) {
     return problemAt(now)
         .filter(_ -> skipReason().isEmpty() && !isReported(now))
-        .map(problem -> new Failure.PodFailed(problem.reason(), FAILED + describe(problem)));
+        .map(
+            problem ->
+                new Failure.PodFailed(
+                    problem.reason(),
+                    FAILED + describe(problem) + (isInconclusive(problem) ? WAY_OUT : "")));
   }
 
   /**

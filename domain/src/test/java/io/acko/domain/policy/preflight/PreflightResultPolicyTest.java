@@ -139,8 +139,10 @@ class PreflightResultPolicyTest {
            sidecars: [{containerName: a, path: /run}]}]}}
         """);
 
-    assertThat(test.withPod(PodProblem.terminated("a", "Error", 1, "")).steps()).isNotEmpty();
-    assertThat(test.withPod(PodProblem.terminated("b", "Error", 1, "")).steps()).isEmpty();
+    ServerContainerState ready = ServerContainerState.READY;
+    assertThat(test.withPod(PodProblem.terminated("a", "Error", 1, ""), ready).steps())
+        .isNotEmpty();
+    assertThat(test.withPod(PodProblem.terminated("b", "Error", 1, ""), ready).steps()).isEmpty();
   }
 
   @Test
@@ -169,28 +171,38 @@ class PreflightResultPolicyTest {
   }
 
   @Test
-  void skipsAPullFailureIfOnlyStatefulSetsUseAMirror() {
-    test.withMirroredStatefulSet().withPod(NO_IMAGE);
+  void waitsAndNamesTheWayOutIfOnlyStatefulSetsUseAMirror() {
+    test.withMirroredStatefulSet().withPod(NO_IMAGE).withPodImage(test.cluster.spec().image());
 
-    assertThat(test.withPodImage(test.cluster.spec().image()).steps())
-        .contains("Apply StatefulSet");
-    assertThat(test.withPodImage("mirror/" + test.cluster.spec().image()).steps()).isEmpty();
+    assertThat(test.steps()).isEmpty();
+    assertThat(warnings(test.reconcile()).toString())
+        .contains("absent:1", "spec.lifecycle.preflight");
   }
 
   @Test
-  void skipsAServerThatLacksAFileOfItsHost() {
+  void waitsAndNamesTheWayOutIfTheServerLacksAFileOfItsHost() {
     test.change(
         "{storage: {volumes: [{name: v, source: {hostPath: {path: /dev/log}},"
             + " aerospike: {path: /dev/log}}]}}");
-    String server = "aerospike-server";
-    PodProblem notMounted = PodProblem.terminated(server, "StartError", 128, "error mounting v");
     PodProblem noSocket =
         PodProblem.terminated(
-            server, "Error", 1, "CRITICAL (misc): can't connect to /dev/log: 111");
+            "aerospike-server", "Error", 1, "CRITICAL (misc): can't connect to /dev/log: 111");
 
-    assertThat(test.withPod(notMounted).steps()).contains("Apply StatefulSet");
-    assertThat(test.withPod(noSocket).steps()).contains("Apply StatefulSet");
-    assertThat(test.withPod(REJECTED).steps()).isEmpty();
+    assertThat(test.withPod(noSocket).steps()).isEmpty();
+    assertThat(warnings(test.reconcile()).toString()).contains("concerns only the preflight pod");
+  }
+
+  @Test
+  void anInitContainerThatKeepsTheServerFromStartingLetsOnlyARepairThrough() {
+    PodProblem crash = PodProblem.terminated("injected-init", "Error", 1, "");
+
+    assertThat(test.withPod(crash, ServerContainerState.ABSENT).steps()).isEmpty();
+
+    test.cluster.pod("demo-0-2").down("CrashLoopBackOff");
+
+    assertThat(test.steps()).contains("Apply StatefulSet");
+    assertThat(warnings(test.reconcile()).toString())
+        .contains("PreflightSkipped", "may repair demo-0-2", "injected-init");
   }
 
   @Test
