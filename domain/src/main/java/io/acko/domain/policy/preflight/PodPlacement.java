@@ -154,6 +154,17 @@ record PodPlacement(
         .map(volume -> "no other Kubernetes node " + volume.text());
   }
 
+  /** Returns whether the successor could run on the Kubernetes node that the pod leaves. */
+  boolean canStay() {
+    return nodeOf(pod)
+        .filter(
+            node ->
+                constraints().stream()
+                    .filter(Constraint::appliesToOwnNode)
+                    .allMatch(one -> one.allows().test(node)))
+        .isPresent();
+  }
+
   /** Returns the constraints that leave no node; empty if the pod can be scheduled. */
   Optional<String> obstacle() {
     Optional<String> missingClass =
@@ -161,23 +172,14 @@ record PodPlacement(
     if (missingClass.isPresent()) {
       return Optional.of("PriorityClass " + missingClass.get() + " does not exist");
     }
-    List<Constraint> constraints = constraints();
-    boolean canStay =
-        nodeOf(pod)
-            .filter(
-                node ->
-                    constraints.stream()
-                        .filter(Constraint::appliesToOwnNode)
-                        .allMatch(one -> one.allows().test(node)))
-            .isPresent();
-    if (canStay) {
+    if (canStay()) {
       // Only the scheduler knows the pods that an affinity refers to.
       boolean hasNewAffinity = !before().podAffinity().containsAll(after().podAffinity());
       return hasNewAffinity ? schedulerRejection() : Optional.empty();
     }
     List<JsonObject> nodes = facts.nodes();
     List<String> narrowing = new ArrayList<>();
-    for (Constraint constraint : constraints) {
+    for (Constraint constraint : constraints()) {
       List<JsonObject> allowed = nodes.stream().filter(constraint.allows()).toList();
       if (nodes.size() > allowed.size() || allowed.isEmpty()) {
         narrowing.add(constraint.text());

@@ -125,6 +125,23 @@ public final class SuccessorCheck {
         .map(problem -> new WaitReason(problem, Optional.of(RECHECK)));
   }
 
+  /**
+   * Returns whether the answer to {@link #query} shows that the pod needs another Kubernetes node.
+   * Such a pod must restart alone. Each pod is judged by itself, so two of them could be promised
+   * the same free room.
+   */
+  public static boolean mustMove(ObservedCluster observed, String pod) {
+    return observed
+        .kubernetes()
+        .successors()
+        .filter(
+            facts ->
+                placement(observed.withUnwatched(facts.placement()), pod)
+                    .map(PodPlacement::canStay)
+                    .is(false))
+        .isPresent();
+  }
+
   /** A repair replaces a pod that is already broken. Other disruptions have no successor. */
   private static boolean applies(ObservedCluster observed, DisruptionType type) {
     return type instanceof DisruptionType.Restart && observed.resource().lifecycle().hasPreflight();

@@ -154,7 +154,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             .filter(pod -> safety.topology().forPod(pod.name()).equals(set))
             .limit(set.map(this::batch).orElse(1))
             .toList();
-    while (batch.size() > 1 && lacksRoomWithout(batch)) {
+    while (batch.size() > 1 && (lacksRoomWithout(batch) || includesMove(batch))) {
       batch = batch.subList(0, batch.size() - 1);
     }
     return batch;
@@ -172,6 +172,10 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
                 .filter(set -> set.surplus() > 0)
                 .allMatch(set -> set.lastPod().equals(surplus.name()));
     return wouldFallBelowMinClusterSize(observed) || (surplus.isJoining() && !isRemovedNext);
+  }
+
+  private boolean includesMove(List<ObservedPod> pods) {
+    return pods.stream().anyMatch(pod -> SuccessorCheck.mustMove(observed, pod.name()));
   }
 
   private boolean lacksRoomWithout(List<ObservedPod> pods) {

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,22 @@ class SuccessorTest {
     assertThat(
             new EvictionApi(kubernetes.store()).evict(StoreWriter.DRAIN, pod, WriteCondition.ANY))
         .isNotInstanceOf(WriteResponse.Rejected.class);
+  }
+
+  @Test
+  void podsThatMustMoveDoNotRestartInOneBatch() {
+    cluster.edit(spec -> spec.size(4).replicationFactor(3).batches(true)).awaitReady();
+    List<String> before = cluster.podUids();
+    kubernetes.setNodes(
+        Stream.concat(kubernetes.nodes().stream(), Stream.of("spare-1", "spare-2")).toList());
+    kubernetes.nodes().forEach(node -> kubernetes.cordon(node, !node.startsWith("spare")));
+    kubernetes.setCapacity("spare-1", NodeCapacity.ONE_POD);
+    kubernetes.setCapacity("spare-2", NodeCapacity.ONE_POD);
+
+    cluster.edit(spec -> spec.protoFdMax(20_000)).advance(Duration.ofMinutes(15));
+
+    assertThat(cluster.pods()).hasSize(4).allMatch(pod -> pod.ready());
+    assertThat(cluster.podUids()).filteredOn(before::contains).hasSize(2);
   }
 
   @Test
