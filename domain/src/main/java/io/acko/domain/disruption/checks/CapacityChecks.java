@@ -9,6 +9,7 @@ import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.ObservedNamespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,18 +55,20 @@ public final class CapacityChecks {
   }
 
   /**
-   * Returns whether an eviction is forecast only for lack of a current count: every node found
-   * records without a TTL in its last nsup cycle, and a migration has changed its share since.
+   * Returns whether an eviction is forecast only for lack of a current count. The last nsup cycle
+   * found records without a TTL and none that expired, and a migration has changed the nodes'
+   * shares since. A node that has just joined was empty in that cycle, so its count is 0.
    */
   public static boolean awaitsTtlCount(SafetyContext context, Usage breach) {
-    return breach.evicts()
-        && isRecounting(context)
-        && context.nodes().stream()
+    List<ObservedNamespace> shares =
+        context.nodes().stream()
             .flatMap(node -> node.namespaces().known().stream())
             .flatMap(all -> Stream.ofNullable(all.get(breach.namespace())))
-            .allMatch(
-                one ->
-                    !one.hasExpirations() && !one.storage().contents().recordsWithoutTtl().is(0L));
+            .toList();
+    return breach.evicts()
+        && isRecounting(context)
+        && shares.stream().noneMatch(ObservedNamespace::hasExpirations)
+        && !shares.stream().allMatch(one -> one.storage().contents().recordsWithoutTtl().is(0L));
   }
 
   /** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */

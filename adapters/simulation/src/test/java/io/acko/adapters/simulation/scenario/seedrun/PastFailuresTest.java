@@ -50,7 +50,8 @@ class PastFailuresTest {
     "a fitting change was refused with a warning, routine, 1401170",
     "the status of an idle cluster was written, short, 1401674",
     "the PDB of an idle cluster was written, swarm, 1401884",
-    "a planned restart loaded deleted records, deletes, 1403268"
+    "a planned restart loaded deleted records, deletes, 1403268",
+    "consent was requested before a new node had counted its records, routine, 1500030"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
