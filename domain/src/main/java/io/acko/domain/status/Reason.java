@@ -219,12 +219,12 @@ public enum Reason implements ApiEnum {
       "SuccessorCannotStart",
       Category.BLOCKED,
       "a running pod is not restarted, because the API server would refuse its replacement or no Kubernetes node could run it",
-      "correct the cause that the message names; to restart the pod without this check, set spec.lifecycle.preflight to false"),
+      "correct the cause that the message names; set spec.lifecycle.preflight to false only if the pod would start after all, because it otherwise stays down"),
   PREFLIGHT_HAS_NO_ROOM(
       "PreflightHasNoRoom",
       Category.BLOCKED,
       "the spec is not applied, because the Kubernetes nodes or a ResourceQuota have no room for the pod that tests it",
-      "make room for one small pod, and the change continues; to apply it untested, set spec.lifecycle.preflight to false"),
+      "make room for one small pod, and the change continues; if you set spec.lifecycle.preflight to false instead, the change is applied untested, and a pod is stopped even if it could not start again"),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,

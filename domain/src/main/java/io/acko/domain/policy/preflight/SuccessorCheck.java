@@ -45,7 +45,7 @@ import java.util.TreeMap;
 public final class SuccessorCheck {
   /** Ends every advice of a wait that the user can override. */
   private static final String OVERRIDE =
-      "to restart the pod without this check, set spec.lifecycle.preflight to false";
+      "set spec.lifecycle.preflight to false only if the pod would start after all, because it otherwise stays down";
 
   /** No watch event reports a change of a quota, a policy or a Kubernetes node. */
   private static final Duration RECHECK = Duration.ofSeconds(30);
