@@ -188,6 +188,11 @@ public record ClusterResource(
     return hasStoppedForHibernation() ? withSpec(merged(template)) : this;
   }
 
+  /** Returns false if an earlier spec stands in for the one that the user has written. */
+  public boolean hasRequestedSpec() {
+    return spec.document().equals(merged(template));
+  }
+
   /** Returns the force-reconcile annotation, if there is one. */
   public Optional<ForceRetryAnnotation> retryToken() {
     return retryTokens().stream().findFirst();

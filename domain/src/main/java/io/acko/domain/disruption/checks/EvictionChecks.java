@@ -86,7 +86,18 @@ public final class EvictionChecks {
         return Optional.of(failed.getFirst());
       }
     }
-    return comingSingleReplicas();
+    return comingSingleReplicas().filter(_ -> !keepsSecondReplicas());
+  }
+
+  /** The factor of an accepted spec does not reach the nodes while a later spec is not applied. */
+  private boolean keepsSecondReplicas() {
+    return !context.observed().resource().hasRequestedSpec()
+        && context.nodes().stream()
+            .allMatch(
+                node ->
+                    ReplicationFactors.of(node)
+                        .map(running -> running.byNamespace().containsValue(1))
+                        .is(false));
   }
 
   /**

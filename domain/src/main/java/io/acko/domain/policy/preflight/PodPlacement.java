@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *
  * <p>Any other node must meet all constraints. The pod's own node is judged only by the constraints
  * that change, because the scheduler has accepted the others. If the pod is about to stop, the
- * present labels, taints and readiness of its own node count as well, and so does the present
+ * present labels, taints, room and readiness of its own node count as well, and so does the present
  * spread.
  *
  * @param preflights the preflights of the change, whose pods show what the real scheduler does
@@ -227,8 +227,9 @@ record PodPlacement(
                 all.add(
                     new Constraint(
                         "has room for " + describe(resource, amount),
-                        amount.compareTo(before().request(resource)) > 0,
-                        node -> amount.compareTo(room(node, resource)) <= 0)));
+                        stopsNow || amount.compareTo(before().request(resource)) > 0,
+                        node ->
+                            amount.signum() == 0 || amount.compareTo(room(node, resource)) <= 0)));
     all.add(
         new Constraint(
             "has only taints that the tolerations allow",

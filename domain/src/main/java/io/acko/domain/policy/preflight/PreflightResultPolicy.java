@@ -1,9 +1,11 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.failure.Failure;
+import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,11 +34,7 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
             .flatMap(preflight -> preflight.shortage().stream())
             .findFirst();
     if (shortage.isPresent()) {
-      return PolicyResult.waitFor(
-          Reason.PREFLIGHT_HAS_NO_ROOM,
-          "The change is not applied, because there is no room for the pod that tests it: "
-              + shortage.get(),
-          RECHECK);
+      return noRoom(shortage.get());
     }
 
     Optional<Failure> failure =
@@ -58,5 +56,20 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
                         + " before any pod is restarted",
                     RECHECK))
         .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /** Under a lowered quota, the usual advice to skip the preflight would cost a database pod. */
+  private static PolicyResult noRoom(String shortage) {
+    Problem problem =
+        new Problem(
+            Reason.PREFLIGHT_HAS_NO_ROOM,
+            "The change is not applied, because there is no room for the pod that tests it: "
+                + shortage);
+    if (QuotaCheck.isOverdrawn(shortage)) {
+      problem =
+          problem.withAction(
+              "raise the ResourceQuota, which is below what the namespace already uses; do not set spec.lifecycle.preflight to false, because a restarted pod may not be created again");
+    }
+    return new PolicyResult.Wait(new WaitReason(problem, Optional.of(RECHECK)));
   }
 }

@@ -54,6 +54,25 @@ record QuotaCheck(
             .allMatch(quota -> fits(quota, running, placement.change().after()::quotaUsage));
   }
 
+  /**
+   * Returns whether a rejection shows a quota that is below what the Kubernetes namespace uses. A
+   * stopped pod may then not be created again.
+   */
+  static boolean isOverdrawn(String rejection) {
+    Matcher quoted = EXCEEDED.matcher(rejection);
+    if (!quoted.find()) {
+      return false;
+    }
+    JsonObject limits = amounts(quoted.group(3));
+    return amounts(quoted.group(2)).texts().entrySet().stream()
+        .anyMatch(
+            used ->
+                limits
+                    .text(used.getKey())
+                    .filter(limit -> Quantity.isLarger(used.getValue(), limit))
+                    .isPresent());
+  }
+
   /** A quota that is already exceeded still admits a pod that uses none of that resource. */
   private static boolean fits(
       JsonObject quota, SchedulingConstraints running, Function<String, BigDecimal> needed) {

@@ -143,8 +143,21 @@ public final class DisruptionPlanner {
             new Problem(
                 first.reason(),
                 String.join(", ", request.pods()),
-                description + " is waiting: " + summary(blockers)),
+                description + " is waiting: " + summary(withoutPrematureConsent(blockers))),
             recheck));
+  }
+
+  /**
+   * While it is unknown whether a server still runs, no consent lets the disruption start, and the
+   * server may turn out to have lost nothing. The status therefore does not ask for consent yet.
+   */
+  private static List<FailedSafetyCheck> withoutPrematureConsent(List<FailedSafetyCheck> blockers) {
+    if (blockers.stream().noneMatch(one -> one.check() == SafetyCheck.STATE_KNOWN)) {
+      return blockers;
+    }
+    return blockers.stream()
+        .filter(one -> one.check() != SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR)
+        .toList();
   }
 
   /** Also has one message of each of the first checks, so that none hides another's remedy. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -155,15 +156,23 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private Optional<String> choose(StoredObject pod) {
-    return eligible(pod.spec(), pod.key()).min(Comparator.comparingLong(this::load));
+    return eligible(pod.spec(), _ -> false).min(Comparator.comparingLong(this::load));
   }
 
-  /** Returns whether a pod with this spec could be scheduled once the given pod has left. */
+  /**
+   * Returns whether a pod with this spec could be scheduled once the given pod, and any deleted
+   * preflight pod, has left.
+   */
   boolean hasNodeFor(JsonObject spec, ObjectKey replaced) {
-    return eligible(spec, replaced).findAny().isPresent();
+    return eligible(
+            spec,
+            other ->
+                other.key().equals(replaced) || (other.isPreflightPod() && other.terminating()))
+        .findAny()
+        .isPresent();
   }
 
-  private Stream<String> eligible(JsonObject spec, ObjectKey pod) {
+  private Stream<String> eligible(JsonObject spec, Predicate<StoredObject> leaves) {
     boolean alone = isAloneOnItsHost(spec);
     return nodes.stream()
         .filter(
@@ -171,8 +180,7 @@ final class Scheduler implements StoreChange.Listener {
                 !closed.contains(host) && !unreachable.containsKey(host) && mayRunOn(spec, host))
         .filter(
             host -> {
-              List<StoredObject> others =
-                  podsOn(host).filter(other -> !other.key().equals(pod)).toList();
+              List<StoredObject> others = podsOn(host).filter(leaves.negate()).toList();
               return (!alone || others.stream().allMatch(StoredObject::isPreflightPod))
                   && rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(spec, others.size());
             });

@@ -65,6 +65,16 @@ class SuccessorTest {
   }
 
   @Test
+  void doesNotAdviseSkippingThePreflightUnderALoweredQuota() {
+    kubernetes.store().impose(new Restriction(Restriction.Type.QUOTA_EXCEEDED, Kinds.POD, 1));
+
+    cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.0")).advance(WHILE);
+
+    assertThat(cluster.status().problem(Reason.PREFLIGHT_HAS_NO_ROOM).orElseThrow().action())
+        .startsWith("raise the ResourceQuota, which is below");
+  }
+
+  @Test
   void goesOnUnderAQuotaThatIsExactlyUsedUp() {
     kubernetes.store().impose(new Restriction(Restriction.Type.QUOTA_EXCEEDED, Kinds.POD, 2));
 
@@ -100,6 +110,14 @@ class SuccessorTest {
     assertThat(
             new EvictionApi(kubernetes.store()).evict(StoreWriter.DRAIN, pod, WriteCondition.ANY))
         .isNotInstanceOf(WriteResponse.Rejected.class);
+  }
+
+  /** A pod keeps running on a node whose allocatable resources have shrunk, but cannot return. */
+  @Test
+  void waitsWhileEveryKubernetesNodeIsOvercommitted() {
+    kubernetes.nodes().forEach(node -> kubernetes.setCapacity(node, NodeCapacity.FULL));
+
+    requireWait("has room for another pod");
   }
 
   @Test

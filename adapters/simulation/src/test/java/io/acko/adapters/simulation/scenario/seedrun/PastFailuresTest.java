@@ -51,7 +51,10 @@ class PastFailuresTest {
     "the status of an idle cluster was written, short, 1401674",
     "the PDB of an idle cluster was written, swarm, 1401884",
     "a planned restart loaded deleted records, deletes, 1403268",
-    "consent was requested before a new node had counted its records, routine, 1500030"
+    "consent was requested before a new node had counted its records, routine, 1500030",
+    "a pod was stopped on an overcommitted node, short, 1500474",
+    "consent was requested for a pod in an unknown state, deletes, 1500228",
+    "drains were refused for a factor that was not being applied, swarm, 1500444"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
