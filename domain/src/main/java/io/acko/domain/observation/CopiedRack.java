@@ -1,7 +1,10 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,10 +33,26 @@ public record CopiedRack(ObservedCluster observed, int id, String origin) {
     return of(observed, pod.rack()).filter(_ -> hasNotStarted(pod));
   }
 
-  /** Returns whether a waiting pod of the rack still has a copied instruction. */
-  public boolean hasCopiedInstructions() {
-    return observed.pods().stream()
-        .anyMatch(pod -> pod.rack() == id && hasNotStarted(pod) && instruction(pod).isPresent());
+  /**
+   * Returns the rack's pods that the observation lacks. They must be looked up by name, because a
+   * copied pod has no owner, and is observed only after the StatefulSet has adopted it.
+   */
+  Stream<ObjectRef> unobservedPods() {
+    return IntStream.range(0, observed.spec().sizeOf(id))
+        .mapToObj(ordinal -> observed.names().pod(id, ordinal))
+        .filter(name -> observed.pod(name).isEmpty())
+        .map(name -> new ObjectRef(ObjectKind.POD, name));
+  }
+
+  /**
+   * Returns whether a waiting pod of the rack has a copied instruction, or an unobserved one may.
+   */
+  public boolean mayHaveCopiedInstructions() {
+    return unobservedPods()
+            .anyMatch(pod -> !(observed.unwatched().of(pod) instanceof ObjectLookup.Absent))
+        || observed.pods().stream()
+            .anyMatch(
+                pod -> pod.rack() == id && hasNotStarted(pod) && instruction(pod).isPresent());
   }
 
   /** Returns the first annotation of the pod that has an instruction for an init container. */

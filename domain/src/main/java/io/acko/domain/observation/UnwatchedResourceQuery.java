@@ -5,6 +5,7 @@ import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
 import java.util.List;
@@ -107,8 +108,13 @@ public record UnwatchedResourceQuery(
     // A hibernated cluster resumes with the addresses of the applied spec.
     boolean nodeAddresses =
         resource.desiredAndAppliedSpecs().anyMatch(UnwatchedResourceQuery::advertisesNodeAddress);
+    SortedSet<ObjectRef> objects = forPrometheus(resource);
+    for (Rack rack : resource.spec().racks()) {
+      CopiedRack.of(cluster, rack.id())
+          .ifPresent(copied -> copied.unobservedPods().forEach(objects::add));
+    }
     return new UnwatchedResourceQuery(
-        forPrometheus(resource),
+        objects,
         !moving.isEmpty() || !volumes.isEmpty(),
         volumes,
         List.of(),

@@ -62,7 +62,7 @@ final class ConfigMapSteps {
     List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {
       Optional<CopiedRack> copied = CopiedRack.of(context.observed(), rack.id());
-      if (copied.filter(CopiedRack::hasCopiedInstructions).isPresent()) {
+      if (copied.filter(CopiedRack::mayHaveCopiedInstructions).isPresent()) {
         continue; // The new ConfigMap would let the pods act on those instructions.
       }
       Optional<ObservedObject> set = context.owned(context.names().statefulSet(rack.id()));

@@ -106,7 +106,7 @@ public final class ScaleUpCalculator {
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
       Optional<RackStatefulSet> set = topology.forRack(spec.racks().get(i).id());
-      int running = retainedReplicas(observed, topology, spec.racks().get(i).id());
+      int running = set.map(RackStatefulSet::retainedReplicas).orElse(0);
       int lastKnownReplicas =
           set.isPresent() ? 0 : lastKnownReplicas(observed, spec.racks().get(i).id());
       int desired = Math.max(spec.rackSizes().get(i), lastKnownReplicas);
@@ -125,7 +125,7 @@ public final class ScaleUpCalculator {
    */
   public static int formerReplicas(ObservedCluster observed, Rack rack) {
     RackTopology topology = RackTopology.of(observed);
-    int retained = retainedReplicas(observed, topology, rack.id());
+    int retained = topology.forRack(rack.id()).map(RackStatefulSet::retainedReplicas).orElse(0);
     int former = Math.max(retained, RemovedMembers.memberCount(observed, rack.id()));
     List<String> podsWithPvc = ClusterPvcs.of(observed).all().stream().map(Pvc::pod).toList();
     while (former < observed.spec().sizeOf(rack.id())
@@ -134,26 +134,6 @@ public final class ScaleUpCalculator {
     }
     int room = Math.max(0, ClusterSpec.MAX_SIZE - occupiedSlots(topology, observed));
     return retained + unobstructed(observed, rack, retained, Math.min(former - retained, room));
-  }
-
-  /**
-   * Returns the replica count below which a rack must not go. After {@code kubectl delete
-   * --cascade=orphan} its pods still run, and a smaller StatefulSet would delete the surplus ones.
-   */
-  private static int retainedReplicas(ObservedCluster observed, RackTopology topology, int rack) {
-    Optional<RackStatefulSet> set = topology.forRack(rack);
-    if (set.isPresent()) {
-      return set.get().retainedReplicas();
-    }
-    return IntStream.rangeClosed(1, ClusterSpec.MAX_SIZE)
-        .filter(
-            count ->
-                observed
-                    .pod(observed.names().pod(rack, count - 1))
-                    .filter(pod -> !pod.terminating())
-                    .isPresent())
-        .max()
-        .orElse(0);
   }
 
   /** Returns how many of the additional pods can be created before one would get a stale PVC. */
