@@ -108,7 +108,7 @@ public record UnwatchedResourceQuery(
     // A hibernated cluster resumes with the addresses of the applied spec.
     boolean nodeAddresses =
         resource.desiredAndAppliedSpecs().anyMatch(UnwatchedResourceQuery::advertisesNodeAddress);
-    SortedSet<ObjectRef> objects = forPrometheus(resource);
+    TreeSet<ObjectRef> objects = new TreeSet<>(forPrometheus(resource));
     for (Rack rack : resource.spec().racks()) {
       CopiedRack.of(cluster, rack.id())
           .ifPresent(copied -> copied.unobservedPods().forEach(objects::add));
