@@ -114,7 +114,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  /** Records an acknowledged delete. */
+  /** Records a delete that was acknowledged, or that {@link #tookEffect}. */
   public void deleted(String set, String name) {
     checkIfStable();
     Key key = new Key(set, name);
@@ -126,6 +126,11 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     } else {
       exemptions.use(Exemption.DELETE_MISSED_A_COPY);
     }
+  }
+
+  /** Returns whether a delete whose outcome the client does not know has removed every replica. */
+  public boolean tookEffect(String set, String name) {
+    return !exists(new Key(set, name));
   }
 
   /** Records that a client writes a key again. */

@@ -146,7 +146,13 @@ final class HistoryLoad {
     Write outcome = client().delete(key);
     if (outcome instanceof Write.Acked) {
       resurrections.deleted("", key);
+    } else if (outcome instanceof Write.InDoubt && resurrections.tookEffect("", key)) {
+      // The record is gone, so an older version that appears later is a deleted record that has
+      // returned, and not a lost write. The ResurrectionOracle decides whether it may return.
+      client().forget(key);
+      resurrections.deleted("", key);
     }
+
     if (!(outcome instanceof Write.Rejected)) {
       deleted.add(key);
     }
