@@ -28,7 +28,7 @@ public enum Reason implements ApiEnum {
       "ForeignNode",
       Category.FOREIGN_NODE,
       "an Aerospike node that is not a pod of this cluster has joined it, or has the node-id of a pod",
-      "find it with asinfo -v peers-clear-std, then stop it or change its cluster-name"),
+      "find it with asinfo -v peers-clear-std, and stop such nodes one at a time, each after the migrations have ended"),
   DATA_USED_PCT(
       "DataUsedPct",
       Category.STOP_WRITES,

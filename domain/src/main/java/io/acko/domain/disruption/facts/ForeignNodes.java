@@ -101,6 +101,7 @@ public final class ForeignNodes {
                     + ", but the cluster has "
                     + pods
                     + " pods that can be members: a foreign Aerospike node has joined. Find it with asinfo -v "
-                    + "peers-clear-std, then stop it or change its cluster-name");
+                    + "peers-clear-std. It holds a part of the records, so stop such nodes one at a time,"
+                    + " each after the migrations have ended. With replication-factor 1, take a backup first");
   }
 }
