@@ -156,8 +156,7 @@ class ConsentTest {
   void oracleDetectsARequestThatNoLossJustifies() {
     cluster.spec().size(1).pvcs(true);
     begin();
-    // The operator corrects the altered status in every reconcile.
-    cluster.expectViolations("ConsentOracle", "ApiBudgetOracle");
+    cluster.expectViolations("ConsentOracle");
     env.operator().injectedBug(InjectedBugs.alteringStatus(ConsentTest::askingForConsent));
 
     cluster.edit(spec -> spec.protoFdMax(14_000)).advance(SETTLE_TIME);
