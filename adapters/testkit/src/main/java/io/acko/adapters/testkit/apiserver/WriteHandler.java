@@ -3,6 +3,7 @@ package io.acko.adapters.testkit.apiserver;
 import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.FieldOwners;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
@@ -165,7 +166,10 @@ final class WriteHandler {
   /** Server-side apply reports a different UID as a change of an immutable field. */
   private static WriteResponse response(StoredObject live, JsonObject body, WriteResponse answer) {
     WriteCondition expected = expected(body.map("metadata"));
-    boolean conflict = answer instanceof Rejected rejected && rejected.reason().equals("Conflict");
+    boolean conflict =
+        answer instanceof Rejected rejected
+            && rejected.reason().equals("Conflict")
+            && !rejected.answer().hasCause(FieldOwners.CONFLICT);
     return conflict && expected.version().map(live.resourceVersion()::equals).orElse(true)
         ? OTHER_UID
         : answer;
