@@ -95,17 +95,20 @@ final class WirePorts implements KubernetesPorts {
     var reader = new KubernetesUnwatchedResourceReader(api, new UncachedReader(api, mapper));
     return (cluster, query) -> {
       UnwatchedResources read = reader.read(cluster, query);
+      UnwatchedResources simulated =
+          new StoreUnwatchedResourceReader(kubernetes).read(cluster, query);
       var health = new TreeMap<>(read.nodeHealth());
       health.replaceAll((node, _) -> new Reading.Known<>(kubernetes.health(node)));
       return new UnwatchedResources(
           read.objects(),
-          read.schedulableNodes(),
+          simulated.schedulableNodes(),
           read.volumeNodes(),
           read.events(),
           read.nodeAddresses(),
           health,
           read.volumeHosts(),
-          new StoreUnwatchedResourceReader(kubernetes).read(cluster, query).scheduling());
+          simulated.scheduling(),
+          read.selectors());
     };
   }
 
