@@ -172,10 +172,14 @@ class BackupJobLifecycleTest {
     applyBootstrap("{s3: {bucket: missing}}", JOB);
     until(() -> resource(restore).get() != null);
     end(restore, 1, "BucketNotFound The bucket does not exist");
+    until(() -> !rig.events("AttemptFailed").isEmpty());
+    assertThat(rig.events("AttemptFailed").getFirst().getMessage())
+        .contains("The bucket does not exist");
+    awaitStatus(restore, status -> status.attempts().count() == 2);
     rig.awaitStatus(
         CLUSTER,
-        "a failed bootstrap",
-        _ -> rig.message(CLUSTER, "Bootstrapped").contains("The bucket does not exist"));
+        "a bootstrap that is still waiting",
+        _ -> rig.message(CLUSTER, "Bootstrapped").contains("to restore from s3://missing"));
 
     // The restore with the missing bucket keeps retrying until it is replaced.
     String former = resource(restore).get().getMetadata().getUid();

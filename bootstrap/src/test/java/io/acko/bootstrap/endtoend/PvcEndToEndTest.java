@@ -91,10 +91,10 @@ class PvcEndToEndTest {
       rig.applyText(yaml(volumes, 4, "2Gi", false));
 
       rig.awaitStatus(
-          NAME,
-          "a rejection",
-          r -> r.condition(NAME, "CircuitBreakerOpen").equals("True/PermanentError"));
-      assertThat(rig.message(NAME, "CircuitBreakerOpen")).contains("resize");
+          NAME, "a rejection", r -> r.message(NAME, "Ready").contains("allowVolumeExpansion"));
+      // An administrator can allow the expansion, so the failure is not permanent.
+      assertThat(rig.condition(NAME, "CircuitBreakerOpen")).isEqualTo("False/Closed");
+      assertThat(rig.message(NAME, "Ready")).contains("must support resize");
       assertThat(requested(rig)).containsOnly("1Gi");
       assertThat(podUids(rig)).isEqualTo(pods);
     }
