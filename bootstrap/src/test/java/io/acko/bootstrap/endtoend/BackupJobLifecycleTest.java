@@ -202,11 +202,15 @@ class BackupJobLifecycleTest {
 
   @Test
   void anInvalidScheduleIsReportedWithoutTheWebhook() {
-    apply(BackupKind.SCHEDULE, "destination: " + STORE + ", schedule: 0 0 2 * * *");
+    BackupKey schedule =
+        apply(BackupKind.SCHEDULE, "destination: " + STORE + ", schedule: 0 0 2 * * *");
 
     until(() -> !rig.events("InvalidSpec").isEmpty());
     assertThat(rig.events("InvalidSpec").getFirst().getMessage())
         .contains("spec.schedule", "five fields");
+
+    force(schedule);
+    assertThat(jobs()).isEmpty();
   }
 
   @Test
