@@ -180,7 +180,13 @@ public final class PermanentFailureOracle implements Oracle {
             case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> apply.expected().isEmpty();
             default -> false;
           };
-      default -> false;
+      case WriteStep.PatchPod _,
+          WriteStep.PatchMetadata _,
+          WriteStep.RecordConfigHash _,
+          WriteStep.Annotate _,
+          WriteStep.SetReadinessGate _,
+          WriteStep.SendInfoCommands _ ->
+          false;
     };
   }
 
