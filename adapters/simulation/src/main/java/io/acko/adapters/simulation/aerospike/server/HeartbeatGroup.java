@@ -14,6 +14,9 @@ final class HeartbeatGroup {
   /** A full cluster ignores a ninth node. */
   private static final int LARGEST = 8;
 
+  /** The time from a proposal until the members compare the new size with their own minimum. */
+  private static final long SIZE_CHECK_MILLIS = 300;
+
   private final Mesh mesh;
   private final ClusteringTimings timings;
   private final List<Server> present = new ArrayList<>();
@@ -169,6 +172,26 @@ final class HeartbeatGroup {
     ClusterMembership formed = new ClusterMembership(mesh, next);
     cluster = formed;
     mesh.after(timings.between(mesh.random(), 50, 100), formed::agree);
+    if (next.stream().anyMatch(member -> member.minClusterSize() > next.size())) {
+      mesh.after(SIZE_CHECK_MILLIS, () -> leaveIfTooSmall(formed));
+    }
+  }
+
+  /**
+   * A member with a higher {@code min-cluster-size} than its principal joins, becomes an orphan and
+   * asks to join again ({@code clustering.c:5733}; measured on server 8.1.2). The other members
+   * keep serving, but their cluster key keeps changing.
+   */
+  private void leaveIfTooSmall(ClusterMembership formed) {
+    List<Server> leaving =
+        formed.members().stream()
+            .filter(member -> member.minClusterSize() > formed.members().size())
+            .toList();
+    if (cluster == formed && !leaving.isEmpty()) {
+      leaving.forEach(mesh.orphans()::make);
+      passing.add(formed);
+      reconsider(formed.principal());
+    }
   }
 
   private void dissolve() {
@@ -180,11 +203,12 @@ final class HeartbeatGroup {
     }
   }
 
+  /** Only the principal's value can prevent a cluster ({@code clustering.c:4667}). */
   private static boolean tooFew(List<Server> servers) {
-    return servers.stream().anyMatch(server -> server.minClusterSize() > servers.size());
+    return !servers.isEmpty() && servers.getFirst().minClusterSize() > servers.size();
   }
 
-  private List<Server> eligible() {
+  List<Server> eligible() {
     return present.stream()
         .filter(server -> server.clusterView().duplicates().isEmpty())
         .sorted(Comparator.comparing(Server::id).reversed())

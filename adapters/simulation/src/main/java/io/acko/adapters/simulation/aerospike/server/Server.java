@@ -248,7 +248,15 @@ public final class Server implements MigrationNode {
     return settings.network().number("fabric.latency-max-ms");
   }
 
-  int minClusterSize() {
+  /** Returns the running servers that exchange heartbeats with this one, including itself. */
+  public List<Server> connectedServers() {
+    return heartbeatGroup().stream()
+        .flatMap(group -> group.eligible().stream())
+        .filter(other -> other == this || (other.isRunning() && !cutOff && !other.cutOff))
+        .toList();
+  }
+
+  public int minClusterSize() {
     return (int) settings.service().number("min-cluster-size");
   }
 

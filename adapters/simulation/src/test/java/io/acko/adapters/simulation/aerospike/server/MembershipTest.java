@@ -169,6 +169,32 @@ class MembershipTest {
   }
 
   @Test
+  void principalWithAHigherMinClusterSizeFormsNoCluster() {
+    startWithMinimum("A1", 2);
+    startWithMinimum("A2", 3);
+    lab.reconcileRun(20_000);
+    assertThat(lab.running()).noneMatch(server -> server.clusterView().isMember());
+  }
+
+  @Test
+  void memberWithAHigherMinClusterSizeJoinsAndLeavesUntilTheClusterIsLargeEnough() {
+    startWithMinimum("A1", 3);
+    startWithMinimum("A2", 2);
+    String key = lab.reconcileRun(10_000).clusterView("A2").key();
+    lab.reconcileRun(10_000);
+    assertThat(lab.clusterView("A2").isMember()).isTrue();
+    assertThat(lab.clusterView("A2").key()).isNotEqualTo(key);
+
+    lab.start("A3").reconcileRun(30_000);
+    assertThat(lab.running()).allMatch(server -> server.isStableMemberOf(3));
+  }
+
+  private void startWithMinimum(String id, int minimum) {
+    lab.startWith(
+        id, TestMesh.conf(id, 2, "memory").replace("lab", "lab\n  min-cluster-size " + minimum));
+  }
+
+  @Test
   void theSameSeedGivesTheSameKeys() {
     three();
     TestMesh again = TestMesh.measured(3);
