@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -149,10 +150,11 @@ public final class RepairPolicy {
     Optional<ObservedPod> pod = context.observed().pod(name);
     if (pod.isEmpty()) {
       // A pod that fails in another rack does not keep this StatefulSet from creating its pods.
-      return new PendingPods(context.observed())
-          .problems(context.now()).stream()
-              .filter(problem -> set.pods().contains(problem.subject()))
-              .noneMatch(Problem::needsPerson);
+      return !awaitsStuckPod(context, set, name)
+          && new PendingPods(context.observed())
+              .problems(context.now()).stream()
+                  .filter(problem -> set.pods().contains(problem.subject()))
+                  .noneMatch(Problem::needsPerson);
     }
     if (pod.get().terminating()) {
       // Its replacement is still to start, unless its Kubernetes node is lost and it never ends.
@@ -164,6 +166,18 @@ public final class RepairPolicy {
             .creationTime()
             .filter(created -> context.now().isAfter(created.plus(LONGEST_START)))
             .isEmpty();
+  }
+
+  /** With {@code OrderedReady}, a pod is not created while an earlier one stays unready. */
+  private static boolean awaitsStuckPod(
+      ReconcileContext context, RackStatefulSet set, String name) {
+    return OrderedPodCreation.applies(context.observed())
+        && set.pods().stream()
+            .takeWhile(earlier -> !earlier.equals(name))
+            .flatMap(earlier -> context.observed().pod(earlier).stream())
+            .filter(pod -> !pod.ready())
+            .flatMap(pod -> pod.readiness().notReadySince().stream())
+            .anyMatch(since -> context.now().isAfter(since.plus(LONGEST_START)));
   }
 
   /** A hibernated cluster has no pods to restore, and a resume is a change of the spec. */
