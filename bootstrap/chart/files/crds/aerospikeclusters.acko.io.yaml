@@ -6117,6 +6117,46 @@ spec:
                             format: "date-time"
                             type: "string"
                         type: "object"
+                      holders:
+                        description: "The pods that hold the records, if the cluster\
+                          \ has recovered without a pod or another pod has joined\
+                          \ since lastStable."
+                        properties:
+                          acrossRacks:
+                            description: "Whether no rack held two replicas of a partition."
+                            type: "boolean"
+                          clusterKey:
+                            description: "Cluster key that all Aerospike nodes reported.\
+                              \ It changes whenever the membership changes."
+                            type: "string"
+                          containers:
+                            additionalProperties:
+                              type: "string"
+                            description: "IDs of the server containers, by pod name."
+                            type: "object"
+                          pods:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the pods, by pod name."
+                            type: "object"
+                          pvcs:
+                            additionalProperties:
+                              type: "string"
+                            description: "UIDs of the PVCs, by PVC name."
+                            type: "object"
+                          replicas:
+                            additionalProperties:
+                              format: "int32"
+                              type: "integer"
+                            description: "Effective replication factors, by Aerospike\
+                              \ namespace."
+                            type: "object"
+                          startTime:
+                            description: "Time at which this stable state was first\
+                              \ observed."
+                            format: "date-time"
+                            type: "string"
+                        type: "object"
                       ineffectiveRestarts:
                         additionalProperties:
                           type: "string"
@@ -6290,8 +6330,14 @@ spec:
                             description: "Whether the storage was kept, so that only\
                               \ unflushed writes are affected."
                             type: "boolean"
+                          overwritten:
+                            description: "True if the storage was kept, but the cluster\
+                              \ served without it, so that updates may have replaced\
+                              \ stored records."
+                            type: "boolean"
                           pods:
-                            description: "The pods that lost their storage."
+                            description: "The pods that together may have held all\
+                              \ replicas of some records."
                             items:
                               type: "string"
                             type: "array"

@@ -174,7 +174,7 @@ public final class Clusters {
         .revision(
             "rev-1",
             spec.image(),
-            ServerConfig.of(spec, rack).hash(),
+            ServerConfig.of(spec, rack).hash(new ObjectNames(KEY)),
             PodSpecHash.digest(spec, rack))
         .ready(ready)
         .build();

@@ -333,7 +333,7 @@ public final class TestCluster {
       return new Making(
           rack,
           spec.image(),
-          ServerConfig.of(spec, desired).hash(),
+          ServerConfig.of(spec, desired).hash(new ObjectNames(Clusters.KEY)),
           PodSpecHash.digest(spec, desired),
           List.of(
               new ObservedPod.Mount(

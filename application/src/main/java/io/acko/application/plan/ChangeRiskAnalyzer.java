@@ -10,6 +10,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class ChangeRiskAnalyzer {
       }
     }
     hibernation(select(pods, PodImpact.Action.HIBERNATE));
+    ServerConfig.minClusterSize(desired).ifPresent(this::lowerMinimum);
     // The running pods keep their policy until this change has restarted them.
     boolean restarts = !select(pods, PodImpact.Action.RESTART).isEmpty();
     (restarts ? Stream.of(before, desired) : Stream.of(desired))
@@ -64,6 +66,25 @@ public final class ChangeRiskAnalyzer {
         .flatMap(spec -> ConflictResolution.byGeneration(spec, names.defaults()).stream())
         .forEach(namespace -> staleCopyWins(namespace, restarts));
     return List.copyOf(found);
+  }
+
+  /** This edit restarts no pod, but it lets an incomplete cluster serve. */
+  private void lowerMinimum(int minimum) {
+    int present =
+        ServerConfig.minClusterSize(before)
+            .orElse(names.defaults().protectsStoredRecords() ? before.size() : 1);
+    ReplicatedStorage.factors(desired, names)
+        .forEach(
+            (namespace, replicas) -> {
+              if (minimum < present && minimum <= Math.max(1, desired.size() - replicas)) {
+                found.add(
+                    new ChangeRisk(
+                        ChangeRisk.Type.DATA_LOSS,
+                        "namespace " + namespace,
+                        "with min-cluster-size %d, the cluster serves while the current copies of some records are only on stopped pods, and an update of such a record then loses data"
+                            .formatted(minimum)));
+              }
+            });
   }
 
   private void staleCopyWins(String namespace, boolean restarts) {

@@ -44,7 +44,8 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
           pods.stream()
               .filter(
                   pod ->
-                      pod.rack() == rack.id() && !pod.revision().configHash().equals(next.hash()))
+                      pod.rack() == rack.id()
+                          && !pod.revision().configHash().equals(next.hash(stored.names())))
               .toList();
       Map<String, ConfigUpdate> updates = ConfigUpdate.of(stored, desired, rack, outdated);
       Map<Optional<ConfigUpdate>, List<String>> groups = new LinkedHashMap<>();
@@ -66,7 +67,7 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
         .spec()
         .rack(pod.rack())
         .map(rack -> ServerConfig.of(stored.spec(), rack))
-        .filter(config -> config.hash().equals(pod.revision().configHash()))
+        .filter(config -> config.hash(stored.names()).equals(pod.revision().configHash()))
         .map(now -> new ConfigUpdate(now.changeTo(next, stored.names(), desired), false));
   }
 }

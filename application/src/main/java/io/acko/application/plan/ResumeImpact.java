@@ -36,7 +36,7 @@ public final class ResumeImpact {
     List<String> staying = staying(rack);
     ServerConfig before = ServerConfig.of(resumed, rack);
     ServerConfig after = ServerConfig.of(desired, desired.rackOr(rack));
-    if (staying.isEmpty() || before.hash().equals(after.hash())) {
+    if (staying.isEmpty() || before.hash(observed.names()).equals(after.hash(observed.names()))) {
       return Optional.empty();
     }
     ConfigChangeSet change = before.changeTo(after, observed.names(), desired);

@@ -336,6 +336,24 @@ class PlanClusterTest {
   }
 
   @Test
+  void lowerMinClusterSizeIsARiskAndRestartsNoPod() {
+    ClusterSpec running = Clusters.persistent(3);
+    JsonObject service =
+        JsonObject.of("service", JsonObject.of("min-cluster-size", JsonValue.of(1)));
+
+    ChangePreview preview =
+        preview(
+            TestCluster.stable(running).observed(),
+            ClusterSpec.read(
+                running.document().overlaidBy(JsonObject.of("aerospikeConfig", service))));
+
+    assertThat(preview.pods()).noneMatch(pod -> pod.action() == PodImpact.Action.RESTART);
+    assertThat(preview.risks())
+        .extracting(ChangeRisk::type)
+        .containsExactly(ChangeRisk.Type.DATA_LOSS);
+  }
+
+  @Test
   void hibernatedClusterResumesAsItStoppedAndThenChanges() {
     ClusterSpec stopped = Clusters.persistent(3);
     ClusterSpec desired = ClusterSpec.read(image(stopped).document().with("size", JsonValue.of(2)));

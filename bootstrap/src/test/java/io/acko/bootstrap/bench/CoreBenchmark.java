@@ -92,7 +92,7 @@ public class CoreBenchmark {
   public String configuration() {
     ClusterSpec spec = desired.resource().spec();
     return ServerConfig.of(spec, spec.racks().getFirst())
-        .render(desired.resource().names(), spec, List.of(), 0);
+        .render(desired.resource().names(), spec, List.of());
   }
 
   /** Validates an update, as the webhook does. */

@@ -33,7 +33,9 @@ public final class ConfigMapManifest {
     JsonObject data =
         JsonObject.build()
             .put("aerospike.conf", conf)
-            .put(ConfigHash.KEY, ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(), conf))
+            .put(
+                ConfigHash.KEY,
+                ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(owner.names()), conf))
             .put("aerospike-init.sh", InitContainerScript.TEXT)
             .putText("aerospike-volumes.sh", mark.map(_ -> VolumeInitScript.TEXT))
             .build();

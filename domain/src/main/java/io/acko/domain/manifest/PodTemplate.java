@@ -70,7 +70,7 @@ public record PodTemplate(
         JsonObject.build()
             .putText("kubernetes.io/ingress-bandwidth", networking.ingressBandwidth())
             .putText("kubernetes.io/egress-bandwidth", networking.egressBandwidth())
-            .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash())
+            .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash(names))
             .put(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, rack))
             .putText(ObjectNames.CUSTOM_METADATA, PodMetadata.index(user))
             .putText(ObjectNames.VOLUME_INIT_ID, mark.map(VolumeInitMarker::text));

@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartupFiles;
 import java.util.List;
 import java.util.Map;
 
@@ -16,10 +17,22 @@ final class ServerStartScript {
       ShellScript.load(ServerStartScript.class, "start-server.sh")
           .render(
               Map.of(
-                  "AGENT_VARIABLE", MigrationAgent.VARIABLE,
-                  "AGENT_STATE_FILE", MigrationAgent.STATE_FILE,
-                  "JOINED_FILE", ServerProbes.JOINED_FILE,
-                  "NEVER_STARTED", PodProblem.NEVER_STARTED));
+                  "AGENT_VARIABLE",
+                  MigrationAgent.VARIABLE,
+                  "AGENT_STATE_FILE",
+                  MigrationAgent.STATE_FILE,
+                  "JOINED_FILE",
+                  ServerProbes.JOINED_FILE,
+                  "MINIMUM_KEY",
+                  StartupFiles.MIN_CLUSTER_SIZE,
+                  "MEMBERS_KEY",
+                  StartupFiles.MEMBERS,
+                  "REQUIRED_KEY",
+                  StartupFiles.REQUIRED_MEMBERS,
+                  "HAVE_DATA_KEY",
+                  StartupFiles.MEMBERS_HAVE_DATA,
+                  "NEVER_STARTED",
+                  PodProblem.NEVER_STARTED));
 
   /** The command, with the server and its options as the arguments of the script. */
   static final List<String> COMMAND =

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.failure.Reading;
@@ -31,7 +32,11 @@ public record AerospikeNodeInfo(
     return namespaces.flatMap(
         all ->
             Optional.ofNullable(all.get(namespace))
-                .map(ObservedNamespace::masterObjects)
+                .map(
+                    one ->
+                        one.hasRecordsWithoutCluster()
+                            ? new Reading.Unknown<Long>("the node has no cluster")
+                            : one.masterObjects())
                 .orElse(new Reading.Known<>(0L)));
   }
 
@@ -52,5 +57,11 @@ public record AerospikeNodeInfo(
     return namespaces()
         .map(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))
         .is(true);
+  }
+
+  /** Returns the {@code min-cluster-size} that the server runs with; empty if it is unknown. */
+  public Optional<Integer> minClusterSize() {
+    return Optional.ofNullable(service.config().sections().get(RunningConfig.SERVICE))
+        .flatMap(fields -> fields.number(ServerConfig.MIN_CLUSTER_SIZE).known());
   }
 }

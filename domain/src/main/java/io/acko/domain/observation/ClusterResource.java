@@ -188,6 +188,11 @@ public record ClusterResource(
     return hasStoppedForHibernation() ? withSpec(merged(template)) : this;
   }
 
+  /** Returns the spec that the user has written, even if an earlier one stands in for it. */
+  public ClusterSpec requestedSpec() {
+    return withSpec(merged(template)).spec();
+  }
+
   /** Returns false if an earlier spec stands in for the one that the user has written. */
   public boolean hasRequestedSpec() {
     return spec.document().equals(merged(template));

@@ -42,4 +42,12 @@ public record ObservedNamespace(
         ? 1
         : (double) replicas / Math.max(replicas, clusterSize.known().orElse(0));
   }
+
+  /**
+   * Returns whether the node stores records but has no cluster. It then reports no master records,
+   * which must not be taken for an empty namespace.
+   */
+  public boolean hasRecordsWithoutCluster() {
+    return replicationFactor.is(0) && !objects.is(0L);
+  }
 }

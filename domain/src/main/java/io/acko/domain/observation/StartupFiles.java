@@ -1,6 +1,9 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The ConfigMap keys with which a recreated pod starts while the operator is stopped (ADR 0069).
@@ -28,11 +31,28 @@ public final class StartupFiles {
   public static final String INITIALIZED_PODS = "initialized-pods";
 
   /**
-   * One line per member of the last stable cluster: {@code HOST/PORT} of its heartbeat. Present
-   * only while pods are being added. Any other pod starts its server only after it has reached one
-   * of them.
+   * One line per pod that holds records: {@code HOST/PORT} of its heartbeat. Any other pod starts
+   * its server only after it has reached {@link #REQUIRED_MEMBERS} of them. Without that entry, one
+   * is enough, and this entry is present only while pods are being added.
    */
   public static final String MEMBERS = "members";
+
+  /** How many of the {@link #MEMBERS} must run, so that every stored record has a running copy. */
+  public static final String REQUIRED_MEMBERS = "required-members";
+
+  /**
+   * Present once the servers of the {@link #MEMBERS} are known to have created their data files. A
+   * listed pod without those files has then lost its volume, and waits like a pod that is not
+   * listed.
+   */
+  public static final String MEMBERS_HAVE_DATA = "members-have-data";
+
+  /**
+   * The {@code min-cluster-size} for each start of a server, also in a restarted container. It
+   * replaces the value in {@code aerospike.conf}. A pod that is not among the {@link #MEMBERS} uses
+   * at least one more than {@link #REQUIRED_MEMBERS}, because its server counts itself.
+   */
+  public static final String MIN_CLUSTER_SIZE = "min-cluster-size";
 
   /** Present while a restart with refill is due, so that a new pod waits for its command. */
   public static final String REFILL_DUE = "refill-due";
@@ -44,4 +64,18 @@ public final class StartupFiles {
   public static final String MIGRATION_HOLD = "migration-hold";
 
   private StartupFiles() {}
+
+  /** Returns an entry that counts pods. Like the scripts, it ignores any text but one digit. */
+  public static Optional<Integer> number(JsonObject data, String key) {
+    return data.text(key).filter(text -> text.matches("[1-9]")).map(Integer::valueOf);
+  }
+
+  /** Returns the names of the pods in {@link #MEMBERS}. */
+  public static List<String> members(JsonObject data) {
+    return data.text(MEMBERS)
+        .orElse("")
+        .lines()
+        .map(address -> address.split("\\.", 2)[0])
+        .toList();
+  }
 }

@@ -85,8 +85,7 @@ public record ReconcileDecision(
     Optional<PossibleDataLoss> stored = observed.storedState().possibleDataLoss();
     return stateAlways
         .possibleDataLoss()
-        .filter(
-            loss -> stored.isEmpty() || stored.get().onlyRecentWrites() != loss.onlyRecentWrites())
+        .filter(loss -> stored.isEmpty() || stored.get().kind() != loss.kind())
         .isPresent();
   }
 

@@ -266,12 +266,16 @@ public sealed interface WriteStep {
       commands = List.copyOf(commands);
     }
 
-    /** Migrations also end at the usual speed. */
+    /**
+     * Migrations also end at the usual speed. A minimum cluster size is read back in every
+     * reconcile, and a disruption that depends on it waits for that reading.
+     */
     @Override
     public boolean isBestEffort() {
-      return Stream.of(MigrationRequest.values())
-          .anyMatch(
-              request -> request.raisesSpeed() && commands.equals(List.of(request.command())));
+      return commands.stream().anyMatch(AdminCommand.CorrectMinClusterSize.class::isInstance)
+          || Stream.of(MigrationRequest.values())
+              .anyMatch(
+                  request -> request.raisesSpeed() && commands.equals(List.of(request.command())));
     }
 
     @Override

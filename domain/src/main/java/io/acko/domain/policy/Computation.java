@@ -49,7 +49,6 @@ public sealed interface Computation<T> {
       ClusterResource owner,
       Rack rack,
       List<String> existingPods,
-      int quorum,
       SortedMap<String, Integer> deferredFactors,
       Optional<VolumeInitMarker> mark,
       JsonObject statusBackup,
@@ -65,7 +64,7 @@ public sealed interface Computation<T> {
       String conf =
           ServerConfig.of(owner.spec(), rack)
               .withFactors(deferredFactors)
-              .render(owner.names(), owner.spec(), existingPods, quorum);
+              .render(owner.names(), owner.spec(), existingPods);
       return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup, startupFiles);
     }
   }

@@ -88,6 +88,7 @@ final class OutcomeEvaluator {
     RolloutEvents.started(result, status).ifPresent(events::addFirst);
     events.addAll(EventFactory.of(resource, status));
     events.addAll(RolloutEvents.deletedRecords(decision.observed(), status));
+    events.addAll(EventFactory.resumedWithoutPods(decision.observed(), status));
     Requeue requeue =
         RequeueCalculator.of(decision, outcomes, transition.next(), status, now, delays)
             .or(retries.nextAttempt(now))

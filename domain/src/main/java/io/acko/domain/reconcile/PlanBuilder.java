@@ -109,6 +109,11 @@ final class PlanBuilder {
         && (failure.isPresent() || !waits.isEmpty() || backingOff.stream().anyMatch(writesOne));
   }
 
+  /** Returns whether a step so far writes the ConfigMap of a rack. */
+  boolean writesConfigMap() {
+    return steps.stream().anyMatch(one -> Dependency.CONFIG_MAP.matches(one.step(), context));
+  }
+
   /** Returns whether a step so far removes a pod. Such steps must end the plan. */
   boolean removesPod() {
     return steps.stream().anyMatch(one -> one.step().removesPod());

@@ -19,6 +19,7 @@ import io.acko.domain.policy.preflight.PreflightCleanupPolicy;
 import io.acko.domain.policy.preflight.PreflightPodPolicy;
 import io.acko.domain.policy.preflight.PreflightResultPolicy;
 import io.acko.domain.policy.resources.ConfigMapPolicy;
+import io.acko.domain.policy.resources.MinClusterSizePolicy;
 import io.acko.domain.policy.resources.MonitoringPolicy;
 import io.acko.domain.policy.resources.NetworkIsolationPolicy;
 import io.acko.domain.policy.resources.PodDependenciesPolicy;
@@ -110,6 +111,7 @@ final class ReconcilePipeline {
         if (plan.holdsUpStatefulSets()) {
           repair(plan);
         }
+        publishMinimum(plan);
         disrupt(plan);
       }
       case HIBERNATED -> {
@@ -125,10 +127,12 @@ final class ReconcilePipeline {
         protect(plan);
         replaceLostPod(plan);
         repair(plan);
+        publishMinimum(plan);
       }
       case SUSPENDED -> {
         plan.add(DELETION_PROTECTION);
         protect(plan);
+        publishMinimum(plan);
       }
       case DELETING -> plan.add(DELETION);
     }
@@ -145,6 +149,7 @@ final class ReconcilePipeline {
 
   /** Lets pods start and keeps drains safe. Nothing blocks this phase (ADR 0060). */
   private static void protect(PlanBuilder plan) {
+    plan.addProtective(MinClusterSizePolicy::servers);
     plan.addProtective(new CopiedPodPolicy());
     plan.addProtective(new VolumeInitPolicy());
     plan.addProtective(new RefillPolicy());
@@ -166,6 +171,13 @@ final class ReconcilePipeline {
     if (!plan.removesPod()) {
       plan.addProtective(RepairPolicy::dependencies);
       plan.addProtective(RepairPolicy::statefulSets, CONFIG_MAP, NETWORK_CREATION);
+    }
+  }
+
+  /** Follows the policies that write a whole ConfigMap, which makes this write unnecessary. */
+  private static void publishMinimum(PlanBuilder plan) {
+    if (!plan.removesPod() && !plan.writesConfigMap()) {
+      plan.addProtective(MinClusterSizePolicy::configMaps);
     }
   }
 

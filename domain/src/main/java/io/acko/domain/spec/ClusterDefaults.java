@@ -11,7 +11,7 @@ public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = "acko.io/defaults-version";
 
-  private static final int LATEST = 5;
+  private static final int LATEST = 6;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -49,5 +49,10 @@ public record ClusterDefaults(String clusterName, int version) {
   /** Returns the exporter image if the spec sets none. */
   public String exporterImage() {
     return version >= 5 ? MonitoringSettings.IMAGE : MonitoringSettings.ACKO_IMAGE;
+  }
+
+  /** Returns whether the cluster stops serving while some stored records have no running copy. */
+  public boolean protectsStoredRecords() {
+    return version >= 6;
   }
 }

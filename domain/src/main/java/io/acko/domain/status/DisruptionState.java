@@ -14,8 +14,12 @@ import java.util.function.Consumer;
  * What the safety checks need to know about the cluster's past.
  *
  * @param lastStable the last observation of a stable cluster; absent if there has been none
- * @param lostNodes the Aerospike nodes that have left since then, by pod name. A node that returns
- *     stays listed until the cluster is stable again, because it may have returned without data
+ * @param holders the pods that hold the records, if they have changed since then: the cluster has
+ *     recovered without a pod, or another pod has joined. It is recorded only for a cluster with
+ *     PVCs
+ * @param lostNodes the Aerospike nodes that have left since the cluster was stable, by pod name. A
+ *     node that returns stays listed until the cluster is stable again, because it may have
+ *     returned without data
  * @param journal the open disruptions
  * @param scaleDownRollback the scale-down that was rolled back because records were missing
  * @param ineffectiveRestarts the names of pods that were still outdated after a restart, by the UID
@@ -25,6 +29,7 @@ import java.util.function.Consumer;
  */
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
+    Optional<StableClusterSnapshot> holders,
     SortedMap<String, LostNode> lostNodes,
     Journal journal,
     Optional<ScaleDownRollback> scaleDownRollback,
@@ -36,6 +41,7 @@ public record DisruptionState(
   public static final DisruptionState EMPTY =
       new DisruptionState(
           Optional.empty(),
+          Optional.empty(),
           Collections.emptySortedMap(),
           Journal.EMPTY,
           Optional.empty(),
@@ -44,6 +50,7 @@ public record DisruptionState(
           Collections.emptySortedMap());
 
   public DisruptionState {
+
     lostNodes = ImmutableSortedMap.copyOf(lostNodes);
 
     ineffectiveRestarts = ImmutableSortedMap.copyOf(ineffectiveRestarts);
@@ -55,8 +62,25 @@ public record DisruptionState(
     return with(
         copy -> {
           copy.lastStable = Optional.of(stable);
+          copy.holders = Optional.empty();
           copy.lostNodes = Collections.emptySortedMap();
         });
+  }
+
+  public DisruptionState withHolders(StableClusterSnapshot next) {
+    return with(copy -> copy.holders = Optional.of(next));
+  }
+
+  /**
+   * Returns the pods that hold the records of a namespace. With one replica, the other nodes cannot
+   * recover the records of a missing pod.
+   */
+  public Optional<StableClusterSnapshot> holdersOf(String namespace) {
+    return lastStable.map(
+        stable ->
+            stable.storage().replicas().getOrDefault(namespace, 1) > 1
+                ? holders.orElse(stable)
+                : stable);
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */
@@ -110,6 +134,7 @@ public record DisruptionState(
     change.accept(copy);
     return new DisruptionState(
         copy.lastStable,
+        copy.holders,
         copy.lostNodes,
         copy.journal,
         copy.scaleDownRollback,
@@ -121,6 +146,7 @@ public record DisruptionState(
   /** A mutable copy of the components. */
   private final class Builder {
     Optional<StableClusterSnapshot> lastStable = lastStable();
+    Optional<StableClusterSnapshot> holders = holders();
     SortedMap<String, LostNode> lostNodes = lostNodes();
     Journal journal = journal();
     Optional<ScaleDownRollback> scaleDownRollback = scaleDownRollback();

@@ -218,6 +218,8 @@ public record Headline(State state, List<Problem> shown, String message, String 
   private static String data(Problem problem) {
     return switch (problem.reason()) {
       case RECORDS_MAY_BE_LOST -> "RECORDS MAY BE LOST";
+      case RECORDS_MAY_BE_OVERWRITTEN -> "RECORDS MAY BE OVERWRITTEN";
+      case CLUSTER_INCOMPLETE -> "clients are refused";
       case RECENT_WRITES_MAY_BE_LOST -> "recent writes may be lost";
       case RECORDS_UNAVAILABLE -> "records are unavailable";
       case RECORDS_MISSING, SCALE_DOWN_ROLLED_BACK -> "records were missing after a scale-down";

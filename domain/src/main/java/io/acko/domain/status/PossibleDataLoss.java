@@ -5,15 +5,27 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Records that as many nodes lost their storage or were killed, without a stable state in between,
- * as a namespace had replicas.
+ * A warning that some records may have been lost. With two replicas, for example, it is raised when
+ * a second Aerospike node loses its storage before the cluster has recovered from the first loss.
  *
- * @param pods the pods that lost their storage or were killed
+ * @param pods the pods that together may have held all replicas of those records
  * @param time when that was first observed
- * @param onlyRecentWrites whether the storage was kept, so that only unflushed writes are affected
  */
 public record PossibleDataLoss(
-    List<String> namespaces, List<String> pods, Instant time, boolean onlyRecentWrites) {
+    List<String> namespaces, List<String> pods, Instant time, Kind kind) {
+
+  /** What has happened to the pods, from the smallest loss to the largest. */
+  public enum Kind {
+    /** They were killed and kept their storage, so only unflushed writes are affected. */
+    RECENT_WRITES,
+    /**
+     * The cluster served without them, so client updates may have replaced their stored records.
+     */
+    OVERWRITTEN,
+    /** They lost their storage. */
+    STORAGE_LOST
+  }
+
   /** How long the status reports it. The cluster itself is healthy again within seconds. */
   public static final Duration RETENTION = Duration.ofHours(24);
 

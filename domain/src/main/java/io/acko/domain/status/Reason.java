@@ -14,11 +14,21 @@ public enum Reason implements ApiEnum {
       Category.DATA_LOSS,
       "as many Aerospike nodes lost their storage as a namespace had replicas; this is reported for 24 hours",
       "check the records and restore missing ones with acko restore --existing-records Keep; this report ends 24 hours after the loss"),
+  RECORDS_MAY_BE_OVERWRITTEN(
+      "RecordsMayBeOverwritten",
+      Category.DATA_LOSS,
+      "the cluster may have served clients while some stored records had no current copy on a running server, so that updates replaced them; this is reported for 24 hours",
+      "check the records that clients updated during the failure, and repair them from a backup; this report ends after 24 hours"),
   RECENT_WRITES_MAY_BE_LOST(
       "RecentWritesMayBeLost",
       Category.DATA_LOSS,
       "all replicas of some records were killed together, before they had flushed their last writes; this is reported for 24 hours",
       "repeat or check the writes of the last seconds before the failure; this report ends after 24 hours"),
+  CLUSTER_INCOMPLETE(
+      "ClusterIncomplete",
+      Category.DATA_UNAVAILABLE,
+      "the servers refuse all clients, because fewer of them have joined than min-cluster-size requires; this protects the records on the missing pods",
+      "bring the missing pods back, or set spec.aerospikeConfig.service.min-cluster-size to 1 and accept that updates can destroy their records"),
   RECORDS_UNAVAILABLE(
       "RecordsUnavailable",
       Category.DATA_UNAVAILABLE,
@@ -715,6 +725,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "the records fit only if migrations are held, and a pod does not have the annotation for that yet",
       "wait; if it persists, check that the operator may patch pods"),
+  MIN_CLUSTER_SIZE_NOT_LOWERED(
+      "MinClusterSizeNotLowered",
+      Category.WAITING,
+      "a server still has a min-cluster-size at which it would stop serving when the pod leaves",
+      "wait; if it persists, check whether another tool keeps setting min-cluster-size on the servers"),
   RECORD_COUNT_UNKNOWN(
       "RecordCountUnknown",
       Category.WAITING,

@@ -5,6 +5,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An observation in which all Aerospike nodes formed one cluster without migrations.
@@ -42,5 +43,29 @@ public record StableClusterSnapshot(
   /** Returns whether both have the same cluster key and pods. */
   public boolean isSameAs(StableClusterSnapshot other) {
     return clusterKey.equals(other.clusterKey) && pods.equals(other.pods);
+  }
+
+  /**
+   * Adds pods that have joined.
+   *
+   * @param acrossRacks whether the replicas are still known to be in different racks
+   */
+  public StableClusterSnapshot withMembersOf(StableClusterSnapshot joined, boolean acrossRacks) {
+    return new StableClusterSnapshot(
+        clusterKey,
+        union(pods, joined.pods),
+        since,
+        new StorageSnapshot(
+            storage.replicas(),
+            union(storage.containers(), joined.storage.containers()),
+            union(storage.pvcs(), joined.storage.pvcs()),
+            acrossRacks));
+  }
+
+  private static <T> SortedMap<String, T> union(
+      SortedMap<String, T> one, SortedMap<String, T> other) {
+    SortedMap<String, T> both = new TreeMap<>(one);
+    both.putAll(other);
+    return both;
   }
 }

@@ -35,24 +35,41 @@ while written_for=$(cat /configmap/__NAMESPACE_KEY__ 2>/dev/null) &&
   SECONDS=0
 done
 
-# A new node that reached no member would form a cluster of its own and accept writes.
+# A pod that is not listed as a member lacks the current records. Its server must neither form a
+# cluster of its own, nor make up min-cluster-size in place of a member that has them.
+# The server's start script finds out if a listed pod has lost its data files. It then runs this
+# script with the argument "emptied", which only waits for the other members.
+mode=${1:-}
 reaches_cluster() {
-  local members member
+  local members member others=()
   members=$(cat /configmap/__MEMBERS_KEY__ 2>/dev/null) || return 0
+  if [[ $mode == emptied && ! -s /configmap/__HAVE_DATA_KEY__ ]]; then return 0; fi
   for member in $members; do
-    if [ "${member%%.*}" = "${POD_NAME:-}" ]; then return 0; fi
+    if [ "${member%%.*}" != "${POD_NAME:-}" ]; then
+      others+=("$member")
+    elif [ "$mode" != emptied ]; then
+      return 0
+    fi
   done
-  for member in $members; do
-    if timeout 3 bash -c ": <>/dev/tcp/$member" 2>/dev/null; then return 0; fi
+  required=$(cat /configmap/__REQUIRED_KEY__ 2>/dev/null || true)
+  [[ $required == [1-9] ]] || required=1
+  if [ "$mode" = emptied ] && ((required > ${#others[@]})); then required=${#others[@]}; fi
+  if ((required == 0)); then return 0; fi
+  reached=0
+  for member in "${others[@]}"; do
+    if timeout 3 bash -c ": <>/dev/tcp/$member" 2>/dev/null && ((++reached >= required)); then
+      return 0
+    fi
   done
   return 1
 }
 until reaches_cluster; do
-  echo "aerospike-init: no member answers on its heartbeat port;" \
-    "check DNS and the network policies"
+  echo "aerospike-init: $reached of $required required members answer on their heartbeat port;" \
+    "see the status of the AerospikeCluster, and check DNS and the network policies"
   sleep 2
   SECONDS=0
 done
+if [ "$mode" = emptied ]; then exit 0; fi
 
 # The kubelet swaps a symlink on updates. Resolve it once, so that file and hash match.
 source_file=$(readlink -f /configmap/aerospike.conf)

@@ -7,25 +7,61 @@ rm -f __JOINED_FILE__
 # Outlives a restart of the container, but not the pod.
 started=/etc/aerospike/started
 
-# A restarted container keeps its file, but an outdated replication factor stalls the cluster.
 conf=/etc/aerospike/aerospike.conf
-if [ -e "$conf.used" ] && [ -r /configmap/aerospike.conf ]; then
+
+# A pod can get a new PVC before the operator has removed it from the members. Its server must not
+# make up min-cluster-size in place of a member that has the records.
+has_lost_files() {
+  local key path rest lost=
+  while read -r key path rest; do
+    # A log file has the same keyword, but opens a section.
+    [[ $key == file && $rest != '{' ]] || continue
+    [ ! -s "$path" ] || return 1
+    lost=1
+  done < "$conf"
+  [ -n "$lost" ]
+}
+if [ -s /configmap/__HAVE_DATA_KEY__ ] && has_lost_files; then
+  trap 'exit 143' TERM INT
+  bash /configmap/aerospike-init.sh emptied &
+  wait $! || exit
+fi
+
+# A restarted container keeps its file, so two settings are taken from the ConfigMap at each start.
+# An outdated replication factor would stall the cluster, and min-cluster-size follows the members.
+if [ -r /configmap/aerospike.conf ]; then
   declare -A factors=()
+  minimum=
   while read -r key value _; do
     case $key in
       namespace) name="namespace $value {"; factors[$name]=2 ;;
       replication-factor) factors[$name]=$value ;;
+      min-cluster-size) minimum=$value ;;
     esac
   done < /configmap/aerospike.conf
+  [ -e "$conf.used" ] || factors=()
+  current= required=
+  read -r current 2>/dev/null < /configmap/__MINIMUM_KEY__
+  read -r required 2>/dev/null < /configmap/__REQUIRED_KEY__
+  if [[ $current == [1-9] ]]; then
+    minimum=$current
+    # A server that lacks the current records counts itself, so it needs one node more.
+    if [[ $required == "$current" ]] && ! grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__; then
+      ((minimum += 1))
+    fi
+  fi
   # On a full disk, a failed write ends the subshell and the file stays as it is.
   (while IFS= read -r line; do
     case $line in
       'namespace '*) factor=${factors[$line]:-} ;;
       $'\treplication-factor '*) if [ -n "$factor" ]; then continue; fi ;;
+      $'\tmin-cluster-size '*) continue ;;
     esac
     printf '%s\n' "$line" || exit
     if [[ $line == 'namespace '* && -n $factor ]]; then
       printf '\treplication-factor %s\n' "$factor" || exit
+    elif [[ $line == 'service {' && -n $minimum ]]; then
+      printf '\tmin-cluster-size %s\n' "$minimum" || exit
     fi
   done) < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
 fi

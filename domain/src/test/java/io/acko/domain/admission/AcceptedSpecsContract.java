@@ -46,7 +46,7 @@ public abstract class AcceptedSpecsContract {
               for (Rack rack : spec.racks()) {
                 String conf =
                     ServerConfig.of(spec, rack)
-                        .render(accepted.names(), spec, List.of(), 0)
+                        .render(accepted.names(), spec, List.of())
                         .replace(
                             AerospikeNodeId.PLACEHOLDER, new AerospikeNodeId(rack.id(), 0).text());
                 assertThat(conf).as("%s", accepted).isNotBlank();

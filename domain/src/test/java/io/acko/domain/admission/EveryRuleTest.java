@@ -100,6 +100,7 @@ class EveryRuleTest {
                           !List.of(
                                   "pod-defaults-missing",
                                   "nsup-period-missing",
+                                  "min-cluster-size-missing",
                                   "admin-port-missing")
                               .contains(id))
                   .sorted()

@@ -81,7 +81,7 @@ class ServerVersionValidationTest {
     assertThat(result.warnings())
         .extracting(ValidationFinding::rule)
         .contains("image-newer-than-known", "config-left-to-server");
-    assertThat(changed.render(NAMES, spec, List.of(), 0)).containsIgnoringWhitespaces(rendered);
+    assertThat(changed.render(NAMES, spec, List.of())).containsIgnoringWhitespaces(rendered);
     assertThat(ServerConfig.of(spec(""), Rack.IMPLICIT).changeTo(changed, NAMES, spec).impact())
         .isEqualTo(ChangeImpact.RESTART);
   }

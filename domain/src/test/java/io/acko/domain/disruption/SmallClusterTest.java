@@ -243,6 +243,7 @@ class SmallClusterTest {
 
     cluster.pod("demo-0-1").restartContainer();
 
-    assertThat(risk(cluster.joined("5EEE"))).contains("RecentWritesMayBeLost");
+    cluster.joined("5EEE").reporting("service/min-cluster-size", "2");
+    assertThat(risk(cluster)).contains("RecentWritesMayBeLost");
   }
 }

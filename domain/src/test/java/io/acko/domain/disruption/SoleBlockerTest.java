@@ -63,6 +63,14 @@ class SoleBlockerTest {
     assertBlockedOnlyBy(SafetyCheck.HOLD_PREPARED, cluster, RESTART);
   }
 
+  @Test
+  void restartWaitsUntilTheOtherNodesHaveTheLowerMinimum() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod(OTHER).responses().set("service/min-cluster-size", "3");
+
+    assertBlockedOnlyBy(SafetyCheck.MINIMUM_LOWERED, cluster, RESTART);
+  }
+
   /** The forecast needs the counts too, but only those of the namespaces in the spec. */
   @Test
   void scaleDownWaitsForTheRecordCountOfARemovedNamespace() {

@@ -227,7 +227,7 @@ class InitContainerScriptTest {
     String closed = "127.0.0.1/1\n";
 
     Files.writeString(members, closed);
-    assertThat(filledIn("first", pod)).contains("no member answers");
+    assertThat(filledIn("first", pod)).contains("0 of 1 required members answer");
 
     Files.writeString(members, closed + "demo-0-3.demo.data.svc/3002\n");
     assertThat(filledIn("member", pod)).isEqualTo("member\n");
@@ -235,6 +235,13 @@ class InitContainerScriptTest {
     try (ServerSocket heartbeat = new ServerSocket(0)) {
       Files.writeString(members, closed + "127.0.0.1/" + heartbeat.getLocalPort() + "\n");
       assertThat(filledIn("reached", pod)).isEqualTo("reached\n");
+
+      Files.writeString(directory.resolve("in-" + StartupFiles.REQUIRED_MEMBERS), "2");
+      Files.delete(directory.resolve("out-aerospike.conf"));
+      assertThat(filledIn("too few", pod)).contains("1 of 2 required members answer");
+
+      Files.writeString(members, ("127.0.0.1/" + heartbeat.getLocalPort() + "\n").repeat(2));
+      assertThat(filledIn("enough", pod)).isEqualTo("enough\n");
     }
   }
 

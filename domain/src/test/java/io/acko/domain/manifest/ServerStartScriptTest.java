@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartupFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,6 +81,56 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void eachStartTakesMinClusterSizeFromConfigMap() throws Exception {
+    String file = "service {\n\tmin-cluster-size %d\n}\n";
+    Path conf = Files.writeString(directory.resolve("aerospike.conf"), file.formatted(5));
+    Files.writeString(directory.resolve("current.conf"), "service {\n}\n");
+    Files.writeString(directory.resolve(StartupFiles.REQUIRED_MEMBERS), "2");
+    Path minimum = Files.writeString(directory.resolve(StartupFiles.MIN_CLUSTER_SIZE), "2");
+    Path members =
+        Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/3002\n");
+
+    start("true").waitFor();
+    assertThat(conf).hasContent(file.formatted(2));
+
+    Files.writeString(members, "demo-0-0.demo/3002\n");
+    start("true").waitFor();
+    assertThat(conf).as("a pod without the records").hasContent(file.formatted(3));
+
+    Files.delete(minimum);
+    start("true").waitFor();
+    assertThat(conf).hasContent("service {\n}\n");
+  }
+
+  @Test
+  void memberWithoutItsDataFileStartsOnlyAfterTheOthers() throws Exception {
+    Path data = directory.resolve("test.dat");
+    Files.writeString(directory.resolve("aerospike.conf"), "\t\tfile " + data + "\n");
+    // The init script ends with 9 where it would wait.
+    Files.writeString(
+        directory.resolve("aerospike-init.sh"),
+        InitContainerScript.TEXT
+            .replace("/configmap/", directory + "/")
+            .replace("sleep 2", "exit 9"));
+    Path members =
+        Files.writeString(
+            directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n127.0.0.1/1\n");
+    assertThat(start("true").waitFor()).as("no server is known to have run").isZero();
+
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), "true");
+    assertThat(start("true").waitFor()).isEqualTo(9);
+
+    Files.writeString(data, "records");
+    assertThat(start("true").waitFor()).isZero();
+
+    Files.delete(data);
+    try (ServerSocket heartbeat = new ServerSocket(0)) {
+      Files.writeString(members, "demo-0-1.demo/1\n127.0.0.1/" + heartbeat.getLocalPort());
+      assertThat(start("true").waitFor()).isZero();
+    }
+  }
+
+  @Test
   void forwardsSigtermAndWaitsForTheServer() throws Exception {
     Process server =
         start("trap 'echo flushed; exit 7' TERM; echo up; while :; do sleep 0.1; done");
@@ -107,9 +159,16 @@ class ServerStartScriptTest {
         SCRIPT
             .replace("/etc/aerospike", directory.toString())
             .replace("/configmap/aerospike.conf", directory + "/current.conf")
+            .replace("/configmap/", directory + "/")
             .replace("/dev/termination-log", directory + "/message");
     return new ProcessBuilder(
-            "bash", "-c", "ulimit -Sn 256\n" + script, "start", "bash", "-c", server)
+            "bash",
+            "-c",
+            "ulimit -Sn 256; POD_NAME=demo-0-1\n" + script,
+            "start",
+            "bash",
+            "-c",
+            server)
         .redirectErrorStream(true)
         .start();
   }

@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.admission.ValidatedSpec;
@@ -58,6 +59,20 @@ class RecordedDefaultsTest {
             "nsup-period-missing",
             "admin-port-missing");
     assertThat(RecordedDefaults.annotations(older)).isEqualTo(JsonObject.EMPTY);
+  }
+
+  @Test
+  void olderClusterOnPvcsIsToldItsMinimumSize() {
+    ClusterResource older =
+        TestCluster.stable(Clusters.persistent(5))
+            .observed()
+            .resource()
+            .withDefaults(new ClusterDefaults("demo", 0));
+
+    assertThat(ValidatedSpec.of(older).warnings())
+        .filteredOn(warning -> warning.rule().equals("min-cluster-size-missing"))
+        .singleElement()
+        .satisfies(warning -> assertThat(warning.text()).contains("set it to 4"));
   }
 
   private ClusterDefaults defaultsWith(Stream<ObservedObject> objects) {

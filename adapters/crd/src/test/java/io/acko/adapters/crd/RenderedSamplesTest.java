@@ -78,7 +78,7 @@ class RenderedSamplesTest {
                       cluster.key().name(),
                       rack.id(),
                       PodSpecHash.digest(spec, rack),
-                      ServerConfig.of(spec, rack).hash()));
+                      ServerConfig.of(spec, rack).hash(cluster.names())));
         }
       }
     }
@@ -96,7 +96,7 @@ class RenderedSamplesTest {
             assertThat(ValidationFinding.errors(ConfigValidator.findings(spec, cluster.names())))
                 .isEmpty();
             for (Rack rack : spec.racks()) {
-              String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of(), 0);
+              String text = ServerConfig.of(spec, rack).render(cluster.names(), spec, List.of());
               assertThat(ConfParser.parse(text).known().map(ConfFile::text)).contains(text);
               compare(GOLDEN.resolve(cluster.key().name() + "-" + rack.id() + ".conf"), text);
             }

@@ -2,8 +2,12 @@ package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.config.NamespaceDefaults;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MigrationSettings;
+import io.acko.domain.spec.PodSettings;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -11,6 +15,7 @@ import java.util.stream.Stream;
 /** Checks the settings that decide how safe acknowledged writes are, also when a pod is lost. */
 final class DurabilityRules {
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
+  private static final String MIN_CLUSTER_SIZE = "spec.aerospikeConfig.service.min-cluster-size";
 
   static final List<ValidationRule> ALL =
       List.of(
@@ -20,6 +25,20 @@ final class DurabilityRules {
               "namespace {} " + ConflictResolution.RISK,
               ConflictResolution.REMEDY,
               DurabilityRules::byGeneration),
+          ValidationRule.warning(
+              "min-cluster-size-missing",
+              MIN_CLUSTER_SIZE,
+              "the cluster keeps serving while all copies of a record are on stopped pods, and an update then destroys the stored record",
+              "set it to {} (pods minus replicas plus 1), and adjust it when you scale; or set it to 1 to prefer availability",
+              DurabilityRules::withoutMinimum),
+          ValidationRule.warning(
+              "ordered-ready-without-minimum",
+              "spec.podSpec.podManagementPolicy",
+              "with OrderedReady, the first pod serves alone after all pods have stopped, and an update then destroys a record that is stored on the others",
+              "use Parallel for a new cluster, or accept the risk by setting "
+                  + MIN_CLUSTER_SIZE
+                  + " to 1",
+              DurabilityRules::orderedWithoutMinimum),
           ValidationRule.warning(
               "nsup-period-missing",
               NAMESPACES,
@@ -55,6 +74,39 @@ final class DurabilityRules {
 
   private static Stream<RuleMatch> byGeneration(ValidationInput input) {
     return naming(ConflictResolution.byGeneration(input.cluster(), input.names().defaults()));
+  }
+
+  private static Stream<RuleMatch> withoutMinimum(ValidationInput input) {
+    if (input.names().defaults().protectsStoredRecords() || isOrdered(input)) {
+      return Stream.empty();
+    }
+    return missingMinimum(input).map(size -> RuleMatch.missing(MIN_CLUSTER_SIZE, size));
+  }
+
+  private static Stream<RuleMatch> orderedWithoutMinimum(ValidationInput input) {
+    return isOrdered(input)
+        ? missingMinimum(input).map(_ -> RuleMatch.missing("spec.podSpec.podManagementPolicy"))
+        : Stream.empty();
+  }
+
+  private static boolean isOrdered(ValidationInput input) {
+    return input.cluster().pod().podManagementPolicy()
+        == PodSettings.ManagementPolicy.ORDERED_READY;
+  }
+
+  /**
+   * Returns the value that would protect the stored records, if the spec needs one and has none.
+   */
+  private static Stream<Integer> missingMinimum(ValidationInput input) {
+    ClusterSpec spec = input.cluster();
+    if (ServerConfig.minClusterSize(spec).isPresent()) {
+      return Stream.empty();
+    }
+    return ReplicatedStorage.factors(spec, input.names()).values().stream()
+        .min(Integer::compare)
+        .map(replicas -> spec.size() - replicas + 1)
+        .filter(size -> size > 1)
+        .stream();
   }
 
   private static Stream<RuleMatch> refusingTtl(ValidationInput input) {

@@ -100,8 +100,7 @@ final class RefillRules {
 
   private static Stream<RuleMatch> tooFewPods(ValidationInput input, SpecField field) {
     ClusterSpec spec = input.cluster();
-    int others =
-        ServerConfig.ofRacks(spec).mapToInt(ServerConfig::minClusterSize).reduce(1, Math::max);
+    int others = Math.max(1, ServerConfig.minClusterSize(spec).orElse(1));
     Optional<Integer> size = input.size();
     if (size.isEmpty() || size.get() > others || refilled(input).findAny().isEmpty()) {
       return Stream.empty();

@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * @param document the cluster's configuration overlaid with the rack's; empty if neither has one
  */
 public record ServerConfig(Optional<JsonObject> document) {
+  /** The service parameter below which the nodes form no cluster. */
+  public static final String MIN_CLUSTER_SIZE = "min-cluster-size";
+
   private static final int MAX_SEEDS = 8;
 
   /** Enough for 600000, the longest heartbeat interval that the server accepts. */
@@ -63,9 +66,22 @@ public record ServerConfig(Optional<JsonObject> document) {
   /**
    * Returns the configuration hash. It equals ACKO's, so that running pods keep their annotation.
    * Addresses and mesh seeds are excluded, so scaling restarts no pod.
+   *
+   * <p>In a cluster whose {@code min-cluster-size} the operator calculates, that setting is
+   * excluded too. The user edits it to end an outage, and no pod must restart for that.
    */
-  public String hash() {
-    return document.map(JsonDigest::of).orElse("");
+  public String hash(ObjectNames names) {
+    return document
+        .map(
+            config ->
+                names.defaults().protectsStoredRecords() ? withoutMinClusterSize(config) : config)
+        .map(JsonDigest::of)
+        .orElse("");
+  }
+
+  private static JsonObject withoutMinClusterSize(JsonObject config) {
+    JsonObject service = config.map("service").without(MIN_CLUSTER_SIZE);
+    return service.isEmpty() ? config.without("service") : config.with("service", service);
   }
 
   /**
@@ -197,14 +213,12 @@ public record ServerConfig(Optional<JsonObject> document) {
    *
    * @param existing the pods that the StatefulSets have; without them as seeds, a new node would
    *     form a separate cluster
-   * @param quorum the {@code min-cluster-size} to set; 0 for none
    */
-  public String render(ObjectNames names, ClusterSpec spec, List<String> existing, int quorum) {
+  public String render(ObjectNames names, ClusterSpec spec, List<String> existing) {
     ConfFile conf = withoutSeeds(names, spec);
     List<ConfSetting> seeds = seeds(names, spec, existing);
     return conf.change(heartbeat -> heartbeat.with(seeds), "network", "heartbeat")
         .change(ServerConfig::withNodeId, "service")
-        .change(service -> withQuorum(service, quorum), "service")
         .text();
   }
 
@@ -280,14 +294,6 @@ public record ServerConfig(Optional<JsonObject> document) {
         : service.with(List.of(new ConfSetting("node-id", AerospikeNodeId.PLACEHOLDER)));
   }
 
-  /** The server uses the last value, so this overrides the user's. */
-  private static ConfBlock withQuorum(ConfBlock service, int quorum) {
-    return quorum <= 1
-        ? service
-        : service.with(
-            List.of(new ConfSetting("min-cluster-size", List.of(String.valueOf(quorum)))));
-  }
-
   /** Returns whether the user has chosen a speed for migrations. */
   public boolean setsMigrationSpeed() {
     JsonObject config = document.orElse(JsonObject.EMPTY);
@@ -295,12 +301,13 @@ public record ServerConfig(Optional<JsonObject> document) {
         .anyMatch(section -> MigrationRequest.PARAMETERS.stream().anyMatch(section::has));
   }
 
-  /** Returns the configured {@code min-cluster-size}, or 1. */
-  public int minClusterSize() {
-    return document
-        .flatMap(config -> config.at("service", "min-cluster-size"))
-        .flatMap(JsonValue::asInteger)
-        .orElse(1);
+  /** Returns the highest {@code min-cluster-size} of any rack; empty if the spec sets none. */
+  public static Optional<Integer> minClusterSize(ClusterSpec spec) {
+    return ofRacks(spec)
+        .flatMap(config -> config.document.stream())
+        .flatMap(config -> config.at("service", MIN_CLUSTER_SIZE).stream())
+        .flatMap(value -> value.asInteger().stream())
+        .max(Integer::compare);
   }
 
   /**

@@ -21,6 +21,21 @@ public sealed interface AdminCommand {
   record SetConfig(SetConfigCommand change) implements AdminCommand {}
 
   /**
+   * Sets {@code min-cluster-size}. A member refuses a value above the size of its cluster, and a
+   * node without a cluster accepts any (server 8.1.2).
+   */
+  static AdminCommand setMinClusterSize(int size) {
+    return new SetConfig(
+        new SetConfigCommand("set-config:context=service;min-cluster-size=" + size));
+  }
+
+  /**
+   * Like {@link #setMinClusterSize}, for a value that follows the membership. The membership can
+   * change before the command arrives, so a refusal is not a failure of the reconcile.
+   */
+  record CorrectMinClusterSize(int size) implements AdminCommand {}
+
+  /**
    * Removes heartbeat seeds ({@code tip-clear}), so that the server stops contacting a removed
    * node. If one address is not a seed, the command fails but still removes the others.
    */
@@ -50,6 +65,7 @@ public sealed interface AdminCommand {
       case AlumniReset _ -> InfoCommands.SERVICES_ALUMNI_RESET;
       case EvictionReset(String namespace) ->
           new InfoCommand<>("eviction-reset:namespace=" + namespace, InfoValueParser::ok);
+      case CorrectMinClusterSize(int size) -> setMinClusterSize(size).command();
       case Recluster _ -> InfoCommands.RECLUSTER;
     };
   }

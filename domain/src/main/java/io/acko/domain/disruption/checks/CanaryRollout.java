@@ -7,6 +7,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.PodSpecHash;
@@ -59,12 +60,12 @@ public final class CanaryRollout {
     }
     RackStatefulSet set = context.topology().forPod(pod).orElseThrow();
     Rack rack = resource.rack(set.id());
-    String configHash = ServerConfig.of(resource.spec(), rack).hash();
+    String configHash = ServerConfig.of(resource.spec(), rack).hash(resource.names());
     String podSpecHash = PodSpecHash.digest(resource.spec(), rack);
     boolean isApplied =
         resource
             .appliedSpec()
-            .filter(before -> hasHashes(before, set, configHash, podSpecHash))
+            .filter(before -> hasHashes(resource.names(), before, set, configHash, podSpecHash))
             .isPresent();
     return !isApplied && !(set.hasTemplateOf(resource) && isApproved(context));
   }
@@ -93,7 +94,9 @@ public final class CanaryRollout {
   private static Optional<String> first(SafetyContext context) {
     Optional<ClusterSpec> before = context.observed().resource().appliedSpec();
     return context.topology().statefulSets().stream()
-        .filter(set -> before.filter(spec -> isTheSame(spec, set)).isEmpty())
+        .filter(
+            set ->
+                before.filter(spec -> isTheSame(context.observed().names(), spec, set)).isEmpty())
         .flatMap(set -> set.pods().reversed().stream())
         .flatMap(name -> context.pod(name).stream())
         .filter(pod -> pod.isServerReady() && context.revisions().isCurrent(pod.name()))
@@ -101,17 +104,21 @@ public final class CanaryRollout {
         .findFirst();
   }
 
-  private static boolean isTheSame(ClusterSpec before, RackStatefulSet set) {
+  private static boolean isTheSame(ObjectNames names, ClusterSpec before, RackStatefulSet set) {
     DesiredRevision desired = DesiredRevision.of(set.object());
-    return hasHashes(before, set, desired.configHash(), desired.podSpecHash());
+    return hasHashes(names, before, set, desired.configHash(), desired.podSpecHash());
   }
 
   private static boolean hasHashes(
-      ClusterSpec before, RackStatefulSet set, String configHash, String podSpecHash) {
+      ObjectNames names,
+      ClusterSpec before,
+      RackStatefulSet set,
+      String configHash,
+      String podSpecHash) {
     Optional<Rack> rack = before.rack(set.id());
     return rack.filter(
             one ->
-                ServerConfig.of(before, one).hash().equals(configHash)
+                ServerConfig.of(before, one).hash(names).equals(configHash)
                     && PodSpecHash.digest(before, one).equals(podSpecHash))
         .isPresent();
   }

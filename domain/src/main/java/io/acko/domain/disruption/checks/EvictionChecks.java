@@ -55,8 +55,11 @@ public final class EvictionChecks {
       return Optional.empty();
     }
     return risk(1)
-        // The same reconcile annotates the pods.
-        .filter(risk -> risk.check() != SafetyCheck.HOLD_PREPARED)
+        // The same reconcile annotates the pods and lowers the minimum.
+        .filter(
+            risk ->
+                risk.check() != SafetyCheck.HOLD_PREPARED
+                    && risk.check() != SafetyCheck.MINIMUM_LOWERED)
         .map(
             risk ->
                 REFUSAL

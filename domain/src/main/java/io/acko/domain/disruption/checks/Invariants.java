@@ -13,6 +13,7 @@ import static io.acko.domain.disruption.checks.SafetyCheck.LOSS_HISTORY_KNOWN;
 import static io.acko.domain.disruption.checks.SafetyCheck.LOST_SERVER_GONE;
 import static io.acko.domain.disruption.checks.SafetyCheck.MEMBERSHIP;
 import static io.acko.domain.disruption.checks.SafetyCheck.METADATA_PERSISTED;
+import static io.acko.domain.disruption.checks.SafetyCheck.MINIMUM_LOWERED;
 import static io.acko.domain.disruption.checks.SafetyCheck.MIN_TWO_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.NAMESPACES_AGREE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODES_REACHABLE;
@@ -166,6 +167,9 @@ final class Invariants {
     }
     if (shrinksCluster()) {
       require(ENOUGH_NODES);
+    }
+    if (effect.takesCopyAway()) {
+      require(MINIMUM_LOWERED);
     }
     if (needsRoom()) {
       require(ENOUGH_CAPACITY);

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.ForeignNodes;
+import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.StalledMigrations;
@@ -207,6 +208,23 @@ final class MembershipChecks {
 
   private static boolean areAllOfSize(SafetyContext context, int size) {
     return context.nodes().stream().allMatch(node -> node.membership().size().is(size));
+  }
+
+  /** A minimum that is meant to be this high, such as the user's own, does not block. */
+  static List<String> checkMinimumLowered(SafetyContext context) {
+    List<String> remaining =
+        context.members().stream().filter(pod -> !context.targets().contains(pod)).toList();
+    List<String> failures = new ArrayList<>();
+    for (String pod : remaining) {
+      context
+          .node(pod)
+          .known()
+          .flatMap(AerospikeNodeInfo::minClusterSize)
+          .filter(running -> running > remaining.size())
+          .filter(_ -> MinClusterSize.of(context).corrections(context.observed()).containsKey(pod))
+          .ifPresent(running -> failures.add(pod + " still has min-cluster-size " + running));
+    }
+    return failures;
   }
 
   static List<String> clocks(SafetyContext context) {

@@ -273,10 +273,8 @@ final class NamespaceHealthChecks {
                 + " Aerospike nodes that would remain");
       }
     }
-    ServerConfig.ofRacks(context.spec())
-        .map(ServerConfig::minClusterSize)
+    ServerConfig.minClusterSize(context.spec())
         .filter(least -> least > remaining)
-        .findFirst()
         .ifPresent(
             least ->
                 failures.add(

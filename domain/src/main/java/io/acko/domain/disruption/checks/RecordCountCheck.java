@@ -4,6 +4,7 @@ import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.status.PossibleDataLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,10 @@ public final class RecordCountCheck {
         || context
             .operatorState()
             .possibleDataLoss()
-            .filter(loss -> !loss.onlyRecentWrites() && loss.namespaces().contains(name))
+            .filter(
+                loss ->
+                    loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST
+                        && loss.namespaces().contains(name))
             .isPresent()
         || NamespaceFacts.values(
                 context, name, one -> new Reading.Known<>(one.partitions().fresh().is(0L)))

@@ -128,6 +128,10 @@ public enum SafetyCheck {
   ISOLATED_NODE_EMPTY(Reason.ISOLATED_NODE_HAS_DATA, NodeLossChecks::checkIsolatedNodeEmpty),
   /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
   ENOUGH_NODES(Reason.INSUFFICIENT_NODES, NamespaceHealthChecks::checkEnoughNodes),
+  /**
+   * The remaining nodes have got the lower {@code min-cluster-size} that they need to keep serving.
+   */
+  MINIMUM_LOWERED(Reason.MIN_CLUSTER_SIZE_NOT_LOWERED, MembershipChecks::checkMinimumLowered),
   /** No node stops writes while the pods are away or when they start. */
   ENOUGH_CAPACITY(Reason.INSUFFICIENT_CAPACITY, CapacityChecks::checkCapacity),
   /** If the records fit only with a hold of migrations, every pod has its deadline. */

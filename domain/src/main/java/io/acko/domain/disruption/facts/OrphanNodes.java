@@ -25,6 +25,7 @@ public final class OrphanNodes {
         .node(pod)
         .known()
         .filter(OrphanNodes::hadTimeToJoin)
+        .filter(node -> !hasLostCluster(node))
         .filter(OrphanNodes::isOrphan)
         .isPresent();
   }
@@ -44,6 +45,16 @@ public final class OrphanNodes {
                 .filter(other -> other.membership().size().is(ClusterSpec.MAX_SIZE))
                 .count()
             == ClusterSpec.MAX_SIZE;
+  }
+
+  /**
+   * A node that fell below {@code min-cluster-size} keeps its records in memory, so a restart would
+   * lose them. Only such a node reports unavailable partitions (server 8.1.2).
+   */
+  private static boolean hasLostCluster(AerospikeNodeInfo node) {
+    return node.namespaces().known().stream()
+        .flatMap(all -> all.values().stream())
+        .anyMatch(one -> one.partitions().unavailable().map(count -> count > 0).is(true));
   }
 
   /** Every node reports the values of an orphan for the first seconds after its start. */

@@ -86,7 +86,7 @@ public final class RestartDataLoss {
     return resource
         .desiredAndAppliedSpecs()
         .flatMap(spec -> spec.rack(pod.rack()).map(rack -> ServerConfig.of(spec, rack)).stream())
-        .anyMatch(config -> config.hash().equals(pod.runningHash()));
+        .anyMatch(config -> config.hash(resource.names()).equals(pod.runningHash()));
   }
 
   /** Returns the namespaces that a restarted pod lacks even without a refill. */

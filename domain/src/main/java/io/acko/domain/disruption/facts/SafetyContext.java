@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
@@ -210,7 +211,11 @@ public record SafetyContext(
   public boolean neverFormed() {
     return operatorState.disruption().lastStable().isEmpty()
         && observed.resource().status().appliedSpec().isEmpty()
-        && NamespaceFacts.recordCounts(this).values().stream().allMatch(count -> count == 0);
+        && NamespaceFacts.recordCounts(this).values().stream().allMatch(count -> count == 0)
+        && nodes.stream()
+            .flatMap(node -> node.namespaces().known().stream())
+            .flatMap(all -> all.values().stream())
+            .noneMatch(ObservedNamespace::hasRecordsWithoutCluster);
   }
 
   /** Returns whether the user accepts data loss in every configured namespace. */

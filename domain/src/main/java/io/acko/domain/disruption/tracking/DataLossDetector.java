@@ -1,6 +1,8 @@
 package io.acko.domain.disruption.tracking;
 
+import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
@@ -9,17 +11,12 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
-import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
-import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.math.BigInteger;
@@ -42,22 +39,25 @@ import java.util.stream.Stream;
 public final class DataLossDetector {
   private DataLossDetector() {}
 
-  /** Returns where the records of a stable cluster are. */
-  static StorageSnapshot snapshot(SafetyContext context) {
+  /** Returns where the records are in a cluster of these members that has no migrations left. */
+  static StorageSnapshot snapshot(SafetyContext context, List<String> members) {
     SortedMap<String, Integer> replicas = new TreeMap<>();
     for (String name : NamespaceFacts.names(context)) {
+      List<ObservedNamespace> reported =
+          members.stream().flatMap(pod -> namespace(context, pod, name).stream()).toList();
       List<Integer> factors =
-          NamespaceFacts.values(context, name, ObservedNamespace::replicationFactor).toList();
-      if (factors.size() == context.members().size()) {
+          reported.stream().flatMap(one -> one.replicationFactor().known().stream()).toList();
+      if (factors.size() == members.size()) {
         // A lower configured factor drops the other replicas at the next rebalance.
         replicas.put(
             name,
-            NamespaceFacts.values(context, name, ObservedNamespace::configuredReplicationFactor)
+            reported.stream()
+                .flatMap(one -> one.configuredReplicationFactor().known().stream())
                 .reduce(Collections.min(factors), Math::min));
       }
     }
     SortedMap<String, String> containers = new TreeMap<>();
-    for (String name : context.members()) {
+    for (String name : members) {
       context
           .pod(name)
           .flatMap(pod -> pod.containers().containerRunId())
@@ -65,28 +65,33 @@ public final class DataLossDetector {
     }
     SortedMap<String, String> pvcs = new TreeMap<>();
     ClusterPvcs.of(context.observed()).all().stream()
-        .filter(pvc -> context.members().contains(pvc.pod()))
+        .filter(pvc -> members.contains(pvc.pod()))
         .forEach(pvc -> pvcs.put(pvc.object().ref().name(), pvc.object().uid().text()));
     return new StorageSnapshot(
         replicas,
         containers,
         pvcs,
         context.spec().rackConfig().acrossRacks()
-            && replicas.keySet().stream().allMatch(name -> isAcrossRacks(context, name)));
+            && replicas.keySet().stream().allMatch(name -> isAcrossRacks(context, members, name)));
   }
 
-  private static boolean isAcrossRacks(SafetyContext context, String namespace) {
+  private static Optional<ObservedNamespace> namespace(
+      SafetyContext context, String pod, String name) {
+    return context
+        .node(pod)
+        .flatMap(AerospikeNodeInfo::namespaces)
+        .known()
+        .map(all -> all.get(name));
+  }
+
+  private static boolean isAcrossRacks(
+      SafetyContext context, List<String> members, String namespace) {
     Map<Integer, BigInteger> byRack = new TreeMap<>();
-    for (String pod : context.members()) {
+    for (String pod : members) {
       int rack = context.topology().rackOf(pod).id();
       BigInteger inRack = byRack.getOrDefault(rack, BigInteger.ZERO);
       Optional<BigInteger> held =
-          context
-              .node(pod)
-              .flatMap(AerospikeNodeInfo::namespaces)
-              .known()
-              .map(all -> all.get(namespace))
-              .flatMap(one -> one.partitions().held().known());
+          namespace(context, pod, namespace).flatMap(one -> one.partitions().held().known());
       if (held.filter(own -> own.and(inRack).signum() == 0).isEmpty()) {
         return false;
       }
@@ -95,8 +100,26 @@ public final class DataLossDetector {
     return true;
   }
 
+  /**
+   * Returns whether these pods may hold all replicas of some records of a namespace. A pod does not
+   * count if the cluster has recovered without it.
+   */
+  public static boolean mayHoldAllReplicas(
+      List<String> pods, String namespace, DisruptionState state, ObservedCluster observed) {
+    return state
+        .holdersOf(namespace)
+        .map(
+            complete ->
+                replicasOn(
+                        pods.stream().filter(pod -> complete.pods().containsKey(pod)).toList(),
+                        complete,
+                        observed)
+                    >= complete.storage().replicas().getOrDefault(namespace, 1))
+        .orElse(true);
+  }
+
   /** Returns how many replicas of one record these pods can hold. */
-  public static long replicasOn(
+  private static long replicasOn(
       List<String> pods, StableClusterSnapshot stable, ObservedCluster observed) {
     ClusterResource resource = observed.resource();
     boolean acrossRacks =
@@ -127,7 +150,11 @@ public final class DataLossDetector {
     Optional<PossibleDataLoss> reported =
         stored.possibleDataLoss().filter(loss -> !hasVolumeReturned(context, loss));
     Optional<PossibleDataLoss> detected =
-        stored.disruption().lastStable().flatMap(stable -> detect(context, stable, updated));
+        stored
+            .disruption()
+            .lastStable()
+            .or(stored.disruption()::holders)
+            .flatMap(stable -> detect(context, stable, updated));
     boolean isNew =
         detected.isPresent()
             && (reported.isEmpty()
@@ -142,39 +169,39 @@ public final class DataLossDetector {
   /** The loss is then detected again from the same snapshot, if it has another cause too. */
   private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
     Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
-    if (loss.onlyRecentWrites() || stable.isEmpty() || loss.time().isBefore(stable.get().since())) {
+    if (loss.kind() != PossibleDataLoss.Kind.STORAGE_LOST
+        || stable.isEmpty()
+        || loss.time().isBefore(stable.get().since())) {
       return false;
     }
-    return withRetainedVolume(context, stable.get())
+    return new RecordHolders(context, stable.get())
+        .withRetainedVolume()
         .anyMatch(pvc -> loss.pods().contains(pvc.pod()));
-  }
-
-  /** Returns the PVCs that were recreated since the snapshot and got their volume back. */
-  private static Stream<Pvc> withRetainedVolume(
-      SafetyContext context, StableClusterSnapshot stable) {
-    return ClusterPvcs.of(context.observed()).all().stream()
-        .filter(
-            pvc -> {
-              String earlier = stable.storage().pvcs().get(pvc.object().ref().name());
-              return earlier != null && pvc.hasDataOf(new Uid(earlier), context.observed());
-            });
   }
 
   private static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
     return loss.namespaces().stream().allMatch(context.dataLossOverride()::covers);
   }
 
-  /** A loss of recent writes must not replace the report of a larger one. */
+  /**
+   * A loss of recent writes must not replace the report of a larger one. Overwritten records do
+   * replace the report of an earlier incident, because backup retention needs their time.
+   */
   private static boolean includes(PossibleDataLoss known, PossibleDataLoss found) {
-    return found.onlyRecentWrites()
-        && (!known.onlyRecentWrites()
-            || (known.time().equals(found.time()) && known.pods().containsAll(found.pods())));
+    boolean isSameIncident = known.time().equals(found.time());
+    boolean isSmaller = found.kind().compareTo(known.kind()) < 0;
+    boolean isRepeated = found.kind() == known.kind() && known.pods().containsAll(found.pods());
+    return switch (found.kind()) {
+      case RECENT_WRITES -> isSmaller || (isSameIncident && isRepeated);
+      case OVERWRITTEN -> isSameIncident && (isSmaller || isRepeated);
+      case STORAGE_LOST -> false;
+    };
   }
 
   private static Optional<PossibleDataLoss> detect(
       SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
-    List<String> stopped =
-        stable.pods().keySet().stream().filter(pod -> hasStopped(context, stable, pod)).toList();
+    RecordHolders holders = new RecordHolders(context, stable);
+    List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
     List<String> namespaces = new ArrayList<>();
     Set<String> pods = new TreeSet<>();
     for (Map.Entry<String, Integer> namespace : stable.storage().replicas().entrySet()) {
@@ -190,9 +217,9 @@ public final class DataLossDetector {
               .filter(
                   pod ->
                       !kept
-                          || hasLostPvc(context, stable, pod)
-                          || isRemoved(updated, pod)
-                          || wasEmptied(updated, stable, pod, namespace.getValue()))
+                          || holders.hasLostPvc(pod)
+                          || holders.wasRemoved(pod)
+                          || wasEmptied(updated, holders, pod, namespace.getValue()))
               .toList();
       if (emptied.size() >= namespace.getValue()) {
         namespaces.add(namespace.getKey());
@@ -213,29 +240,84 @@ public final class DataLossDetector {
             ? Optional.empty()
             : Optional.of(
                 new PossibleDataLoss(
-                    namespaces, List.copyOf(pods), time, /* onlyRecentWrites= */ false));
+                    namespaces, List.copyOf(pods), time, PossibleDataLoss.Kind.STORAGE_LOST));
     // An accepted loss, such as that of a cache, must not hide one in the other namespace.
     return namespaces.stream().allMatch(namespace -> context.dataLossOverride().covers(namespace))
-        ? unflushedWrites(context, stable, stopped, time).or(() -> records)
+        ? RecordHolders.latest(context)
+            .flatMap(latest -> overwritten(latest, time).or(() -> unflushedWrites(latest, time)))
+            .or(() -> records)
         : records;
   }
 
+  /**
+   * Finds the namespaces that were served while some stored records had no current, running copy.
+   */
+  private static Optional<PossibleDataLoss> overwritten(RecordHolders holders, Instant time) {
+    SafetyContext context = holders.context();
+    List<FormedCluster> formedSince =
+        FormedCluster.allOf(context.observed()).stream()
+            .filter(cluster -> !cluster.key().equals(holders.snapshot().clusterKey()))
+            .toList();
+    if (formedSince.isEmpty() || context.operatorState().hibernation().isPresent()) {
+      return Optional.empty();
+    }
+    Set<String> namespaces = new TreeSet<>();
+    Set<String> pods = new TreeSet<>();
+    for (Map.Entry<String, Integer> namespace : holders.storedReplicas().entrySet()) {
+      for (FormedCluster cluster : formedSince) {
+        List<String> missed = missedBy(cluster, holders, namespace.getValue());
+        if (holders.replicasOn(missed) >= namespace.getValue()
+            && !context.dataLossOverride().covers(namespace.getKey())) {
+          namespaces.add(namespace.getKey());
+          pods.addAll(missed);
+        }
+      }
+    }
+    return namespaces.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new PossibleDataLoss(
+                List.copyOf(namespaces),
+                List.copyOf(pods),
+                time,
+                PossibleDataLoss.Kind.OVERWRITTEN));
+  }
+
+  /** Returns the holders whose stored records a serving cluster lacks, or may have lacked. */
+  private static List<String> missedBy(FormedCluster cluster, RecordHolders holders, int replicas) {
+    // Restarted servers do not report in which order they came back. Unless their minimum prevented
+    // it, the first one may have served alone before the operator could see that.
+    boolean wasUnguarded =
+        cluster.nodes().values().stream()
+            .anyMatch(node -> node.minClusterSize().orElse(1) <= holders.pods().size() - replicas);
+    List<String> intact = holders.intact();
+    return holders.pods().stream()
+        .filter(
+            pod ->
+                !intact.contains(pod)
+                    || (cluster.isFullyObserved() && !cluster.pods().contains(pod))
+                    || (wasUnguarded && holders.hasStopped(pod)))
+        .toList();
+  }
+
   /** A server acknowledges a write before it flushes it, and flushes on SIGTERM (server 8.1.2). */
-  private static Optional<PossibleDataLoss> unflushedWrites(
-      SafetyContext context, StableClusterSnapshot stable, List<String> stopped, Instant time) {
+  private static Optional<PossibleDataLoss> unflushedWrites(RecordHolders holders, Instant time) {
+    SafetyContext context = holders.context();
+    StableClusterSnapshot snapshot = holders.snapshot();
+    List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
     List<String> killed =
         stopped.stream()
             .flatMap(name -> context.pod(name).stream())
-            .filter(pod -> pod.uid().equals(stable.pods().get(pod.name())))
+            .filter(pod -> pod.uid().equals(snapshot.pods().get(pod.name())))
             .filter(pod -> !pod.terminating() || pod.server() == ServerContainerState.UNKNOWN)
             .map(ObservedPod::name)
             .toList();
-    boolean allStopped = stopped.size() == stable.pods().size();
+    boolean allStopped = stopped.size() == snapshot.pods().size();
     List<String> namespaces =
-        stable.storage().replicas().entrySet().stream()
+        snapshot.storage().replicas().entrySet().stream()
             .filter(
                 replicas ->
-                    replicasOn(killed, stable, context.observed())
+                    replicasOn(killed, snapshot, context.observed())
                         >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
             .map(Map.Entry::getKey)
             .filter(namespace -> !context.dataLossOverride().covers(namespace))
@@ -244,7 +326,7 @@ public final class DataLossDetector {
       return Optional.empty();
     }
     return Optional.of(
-        new PossibleDataLoss(namespaces, killed, time, /* onlyRecentWrites= */ true));
+        new PossibleDataLoss(namespaces, killed, time, PossibleDataLoss.Kind.RECENT_WRITES));
   }
 
   /** A server may have stopped under the applied spec and started under the desired one. */
@@ -257,67 +339,13 @@ public final class DataLossDetector {
         .noneMatch(causes -> causes.containsKey(namespace));
   }
 
-  /** A server that is only unready or unreachable still has its data. */
-  private static boolean hasStopped(
-      SafetyContext context, StableClusterSnapshot stable, String name) {
-    Optional<String> before = Optional.ofNullable(stable.storage().containers().get(name));
-    Optional<ObservedPod> running =
-        context
-            .pod(name)
-            .filter(pod -> pod.uid().equals(stable.pods().get(name)))
-            .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown());
-    if (running.isEmpty()) {
-      // Without a StatefulSet, pods that are still running are not observed.
-      return !context.topology().statefulSets().isEmpty();
-    }
-
-    Optional<String> now = running.get().containers().containerRunId();
-    return now.isPresent() && before.isPresent() && !now.equals(before);
-  }
-
-  private static boolean hasLostPvc(
-      SafetyContext context, StableClusterSnapshot stable, String pod) {
-    List<String> retained =
-        withRetainedVolume(context, stable).map(pvc -> pvc.object().ref().name()).toList();
-    return stable.storage().pvcs().entrySet().stream()
-        .filter(pvc -> pvc.getKey().endsWith("-" + pod) && !retained.contains(pvc.getKey()))
-        .anyMatch(
-            pvc ->
-                context
-                    .observed()
-                    .object(new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, pvc.getKey()))
-                    .filter(now -> now.uid().text().equals(pvc.getValue()))
-                    .isEmpty());
-  }
-
-  private static boolean isRemoved(DisruptionState state, String pod) {
-    return state
-        .journal()
-        .scaleDown()
-        .filter(removal -> removal.pods().containsKey(pod))
-        .isPresent();
-  }
-
   /** A refill destroys a replica unless the other nodes have restored the replication factor. */
   private static boolean wasEmptied(
-      DisruptionState state, StableClusterSnapshot stable, String pod, int replicas) {
-    if (state.refill().isEmpty()) {
-      return false;
-    }
-
-    Refill refill = state.refill().get();
-    // A broken pod may have been recreated before its refill.
-    boolean isOfPod =
-        refill.previous().equals(stable.pods().get(pod))
-            || (refill.pod().equals(pod)
-                && refill.isInProgress()
-                && refill.startTime().isAfter(stable.since()));
-    if (!isOfPod) {
-      return false;
-    }
-    if (refill.plan().awaitsMigrations() && refill.peers().size() >= replicas) {
-      return false;
-    }
-    return refill.stage() == Refill.Stage.REFILLING || refill.stage() == Refill.Stage.COMPLETED;
+      DisruptionState state, RecordHolders holders, String pod, int replicas) {
+    return state
+        .refill()
+        .filter(refill -> holders.wasEmptiedBy(refill, pod))
+        .filter(refill -> !refill.plan().awaitsMigrations() || refill.peers().size() < replicas)
+        .isPresent();
   }
 }

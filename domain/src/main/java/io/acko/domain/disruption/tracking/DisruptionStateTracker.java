@@ -56,7 +56,7 @@ public final class DisruptionStateTracker {
     // Hibernated nodes are not lost: they return with their data.
     return context.operatorState().hibernation().isPresent()
         ? state
-        : state.withLostNodes(NodeLossChecks.lostNodes(context));
+        : RecoveryTracker.track(state, context).withLostNodes(NodeLossChecks.lostNodes(context));
   }
 
   private static StableClusterSnapshot snapshot(
@@ -69,7 +69,7 @@ public final class DisruptionStateTracker {
         // A time in the future means that the clock was set back. Start again from now.
         .filter(stable -> !stable.since().isAfter(context.now()))
         .orElse(seen)
-        .withStorage(DataLossDetector.snapshot(context));
+        .withStorage(DataLossDetector.snapshot(context, context.members()));
   }
 
   /** A rollback is kept until the spec has changed and the StatefulSet has its pod back. */

@@ -2,26 +2,23 @@ package io.acko.domain.policy.lifecycle;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.plan.WaitReason;
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.state.topology.MinClusterSize;
+import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +30,6 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   private static final Duration STARTING = Duration.ofMinutes(10);
 
   private static final Duration RECHECK = Duration.ofMinutes(1);
-
-  /**
-   * A dynamic configuration run ID that matches no container run, so the pod counts as outdated.
-   */
-  private static final String NO_RUN = "none";
 
   /** The failures whose action works during a resume and keeps the pod's records. */
   private static final Set<Reason> CURABLE =
@@ -51,7 +43,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
           Reason.IMAGE_PULL_FAILED);
 
   PolicyResult evaluate() {
-    List<String> missing = MinClusterSize.missing(context.observed(), hibernation);
+    List<String> missing = HibernationProgress.missing(context.observed(), hibernation);
     boolean back =
         context.topology().statefulSets().stream().allMatch(ResumeFromHibernation::isScaledUp);
     return back
@@ -175,56 +167,28 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * Resets min-cluster-size. Pods created during the resume are marked as dynamically changed,
-   * because a restarted container would read the full size from its file again. An unready pod
-   * cannot receive the command, so it is marked as outdated and recreated later.
+   * Lowers min-cluster-size on the ready servers. {@code MinClusterSizePolicy} takes over
+   * afterwards, and corrects the others.
    */
   private PolicyResult done() {
     List<AerospikeEndpoint> servers = context.observed().servers();
-    List<WriteStep> steps = new ArrayList<>();
-    if (hibernation.memberPods().size() > 1) {
-      if (!servers.isEmpty()) {
-        steps.add(setMinClusterSize(context, servers, minClusterSize()));
-      }
-      context.observed().pods().stream()
-          .filter(pod -> !pod.terminating())
-          .filter(
-              pod ->
-                  !pod.isServerReady()
-                      || !pod.uid().equals(hibernation.memberPods().get(pod.name())))
-          .map(ResumeFromHibernation::mark)
-          .forEach(steps::add);
-    }
+    int size = Math.min(servers.size(), MinClusterSize.outsideHibernation(context.safety()).size());
+    List<WriteStep> steps =
+        hibernation.memberPods().size() > 1 && !servers.isEmpty()
+            ? List.of(setMinClusterSize(context, servers, size))
+            : List.of();
     PersistedOperatorState resumed = context.operatorState().withHibernation(Optional.empty());
     return new PolicyResult.Apply(
         steps, Optional.of(context.operatorState()), Optional.of(resumed));
   }
 
-  private static WriteStep mark(ObservedPod pod) {
-    WritePrecondition seen = WritePrecondition.of(pod);
-    return pod.isServerReady()
-        ? new WriteStep.RecordConfigHash(
-            pod.name(),
-            pod.revision().configHash(),
-            pod.containers().containerRunId().orElse(""),
-            seen)
-        : new WriteStep.Annotate(pod.ref(), ObjectNames.DYNAMIC_CONFIG_RUN_ID, NO_RUN, seen);
-  }
-
-  private int minClusterSize() {
-    return ServerConfig.ofRacks(context.spec())
-        .mapToInt(ServerConfig::minClusterSize)
-        .max()
-        .orElse(1);
-  }
-
   /** Returns the step that sets min-cluster-size on running nodes. */
   static WriteStep setMinClusterSize(
       ReconcileContext reconcileContext, List<AerospikeEndpoint> servers, int minClusterSize) {
-    SetConfigCommand command =
-        new SetConfigCommand(
-            "set-config:context=service;" + MinClusterSize.SETTING + "=" + minClusterSize);
+
     return new WriteStep.SendInfoCommands(
-        reconcileContext.names().self(), servers, List.of(new AdminCommand.SetConfig(command)));
+        reconcileContext.names().self(),
+        servers,
+        List.of(AdminCommand.setMinClusterSize(minClusterSize)));
   }
 }

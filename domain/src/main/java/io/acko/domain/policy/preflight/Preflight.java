@@ -201,7 +201,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                     .rack(id)
                     .filter(
                         rack -> PodSpecHash.digest(applied, rack).equals(revision.podSpecHash()))
-                    .map(rack -> ServerConfig.of(applied, rack).hash()))
+                    .map(rack -> ServerConfig.of(applied, rack).hash(resource.names())))
         .filter(revision.configHash()::equals)
         .isPresent();
   }

@@ -1,6 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
@@ -14,13 +13,11 @@ import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.InitializedPods;
 import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.AccessAddressResolver;
-import io.acko.domain.state.topology.MinClusterSize;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
@@ -30,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Plans the writes of the racks' ConfigMaps. */
@@ -45,14 +41,14 @@ final class ConfigMapSteps {
   static List<WriteStep> of(ReconcileContext context, SortedMap<String, Integer> factors) {
     ClusterResource owner = context.resource().withoutObservedState();
     List<String> existingPods = existingPods(context);
-    int quorum = MinClusterSize.of(context.observed());
+
     JsonObject backup =
         StatusBackup.annotations(context.observed(), context.operatorState().operation());
     JsonObject refillDue =
         PlannedRefills.isDue(context.observed(), context.operatorState())
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
             : JsonObject.EMPTY;
-    JsonObject members = membersToReach(context);
+    MembershipFiles membership = new MembershipFiles(context);
     Duration deadline = MigrationHold.desired(context.safety());
     JsonObject hold =
         deadline.isZero()
@@ -72,14 +68,13 @@ final class ConfigMapSteps {
               owner,
               rack,
               existingPods,
-              quorum,
               factors,
               mark,
               backup.overlaidBy(SupersededStorage.annotations(context.observed(), rack)),
               startupFiles(context.observed(), rack.id(), mark)
                   .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
                   .overlaidBy(refillDue)
-                  .overlaidBy(members)
+                  .overlaidBy(membership.of(rack.id()))
                   .overlaidBy(hold));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
@@ -93,7 +88,9 @@ final class ConfigMapSteps {
    */
   private static JsonObject emptiedEntries(CopiedRack rack) {
     return JsonObject.ofTexts(
-        Stream.of(StartupFiles.MEMBERS, StartupFiles.REFILL_DUE, StartupFiles.MIGRATION_HOLD)
+        Stream.concat(
+                MembershipFiles.KEYS.stream(),
+                Stream.of(StartupFiles.REFILL_DUE, StartupFiles.MIGRATION_HOLD))
             .filter(key -> rack.observed().configMapEntry(rack.id(), key).isPresent())
             .collect(Collectors.toMap(key -> key, _ -> "")));
   }
@@ -114,46 +111,9 @@ final class ConfigMapSteps {
         .overlaidBy(new AccessAddressResolver(observed).startupFiles(rack, pods));
   }
 
-  private static List<String> existingPods(ReconcileContext context) {
+  static List<String> existingPods(ReconcileContext context) {
     return context.topology().statefulSets().stream()
         .flatMap(set -> set.retainedPods().stream())
         .toList();
-  }
-
-  /** A new node that reached no member would form a cluster of its own and accept writes. */
-  private static JsonObject membersToReach(ReconcileContext context) {
-    List<String> members =
-        context.operatorState().disruption().lastStable().stream()
-            .flatMap(stable -> stable.pods().keySet().stream())
-            .filter(existingPods(context)::contains)
-            .toList();
-    ClusterSpec spec = context.spec();
-    boolean addsPods =
-        IntStream.range(0, spec.racks().size())
-            .filter(i -> spec.rackSizes().get(i) > 0)
-            .anyMatch(
-                i ->
-                    !members.contains(
-                        context
-                            .names()
-                            .pod(spec.racks().get(i).id(), spec.rackSizes().get(i) - 1)));
-    if (!addsPods || !mayHoldData(context, members)) {
-      return JsonObject.EMPTY;
-    }
-    int port = ServerConfig.of(spec, spec.racks().getFirst()).heartbeatPort();
-    return JsonObject.of(
-        StartupFiles.MEMBERS,
-        members.stream()
-            .map(pod -> context.names().podAddress(pod) + "/" + port + "\n")
-            .collect(Collectors.joining()));
-  }
-
-  /** Members that are all down are worth waiting for only if their PVCs have data. */
-  private static boolean mayHoldData(ReconcileContext context, List<String> members) {
-    return context.observed().startedServers().stream()
-            .anyMatch(server -> members.contains(server.pod()))
-        || (context.pvcs().all().stream()
-                .anyMatch(pvc -> pvc.isBound() && members.contains(pvc.pod()))
-            && !context.safety().allowsTotalDataLoss());
   }
 }

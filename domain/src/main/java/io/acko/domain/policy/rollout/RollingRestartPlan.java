@@ -1,6 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
@@ -171,7 +170,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             && topology.statefulSets().stream()
                 .filter(set -> set.surplus() > 0)
                 .allMatch(set -> set.lastPod().equals(surplus.name()));
-    return wouldFallBelowMinClusterSize(observed) || (surplus.isJoining() && !isRemovedNext);
+    return surplus.isJoining() && !isRemovedNext;
   }
 
   private boolean includesMove(List<ObservedPod> pods) {
@@ -234,15 +233,5 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
         .filter(pod -> set.pods().contains(pod.name()))
         .anyMatch(
             pod -> pod.ready() && pod.isServerReady() && safety.revisions().isCurrent(pod.name()));
-  }
-
-  /**
-   * Returns whether the applied min-cluster-size exceeds the desired size, so that outdated nodes
-   * would stop serving.
-   */
-  static boolean wouldFallBelowMinClusterSize(ObservedCluster observed) {
-    return observed.resource().appliedSpec().stream()
-        .flatMap(ServerConfig::ofRacks)
-        .anyMatch(config -> config.minClusterSize() > observed.spec().size());
   }
 }

@@ -39,10 +39,9 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
    */
   private static boolean goesFirst(ObservedCluster observed, RackStatefulSet set) {
     return observed.pod(set.lastPod()).filter(pod -> pod.server().isServing()).isEmpty()
-        || (!RollingRestartPlan.wouldFallBelowMinClusterSize(observed)
-            && set.pods().stream()
-                .skip(set.target())
-                .flatMap(name -> observed.pod(name).stream())
-                .anyMatch(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode()));
+        || set.pods().stream()
+            .skip(set.target())
+            .flatMap(name -> observed.pod(name).stream())
+            .anyMatch(pod -> pod.server() == ServerContainerState.ABSENT && pod.awaitsNode());
   }
 }

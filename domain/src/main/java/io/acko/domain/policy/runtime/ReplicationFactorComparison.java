@@ -47,6 +47,19 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
         .toList();
   }
 
+  /** Returns whether a node already runs factors that are at least as high as the desired ones. */
+  boolean addsNoReplicas() {
+    return observed().startedServers().stream()
+        .flatMap(node -> running(node.pod()).known().stream())
+        .anyMatch(
+            present ->
+                desired.byNamespace().entrySet().stream()
+                    .allMatch(
+                        factor ->
+                            present.byNamespace().getOrDefault(factor.getKey(), factor.getValue())
+                                >= factor.getValue()));
+  }
+
   /** An orphan answers commands but never becomes ready. */
   private boolean isOrphan(String pod) {
     return OrphanNodes.isOrphan(observed(), pod);

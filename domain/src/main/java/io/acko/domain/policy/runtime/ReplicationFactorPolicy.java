@@ -5,6 +5,7 @@ import io.acko.domain.capacity.Assessment;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.failure.Reading;
@@ -57,6 +58,10 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     }
 
     if (!others.isEmpty()) {
+      // Nodes with different factors cannot form a cluster, and without one they report no usage.
+      if (FormedCluster.allOf(context.observed()).isEmpty() && servers.addsNoReplicas()) {
+        return setFactors(context, servers, others);
+      }
       return lackOfRoom(context).orElseGet(() -> setFactors(context, servers, others));
     }
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);

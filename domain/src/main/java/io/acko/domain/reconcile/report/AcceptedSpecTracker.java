@@ -57,7 +57,7 @@ final class AcceptedSpecTracker {
             .orElse(List.of());
     return applied.pods().stream()
         .filter(pod -> pod.server().isServing() || members.contains(pod.uid()))
-        .allMatch(pod -> PodFailures.hasRevision(pod, applied.spec()));
+        .allMatch(pod -> PodFailures.hasRevision(pod, applied.spec(), applied.names()));
   }
 
   /** The API server rejects the new pod template, or the operator is still holding it back. */
@@ -73,7 +73,7 @@ final class AcceptedSpecTracker {
         .filter(pod -> !pod.isServerReady() && pod.containers().problem().isPresent())
         .anyMatch(
             pod ->
-                PodFailures.hasRevision(pod, accepted.spec())
-                    && !PodFailures.hasRevision(pod, applied.spec()));
+                PodFailures.hasRevision(pod, accepted.spec(), accepted.names())
+                    && !PodFailures.hasRevision(pod, applied.spec(), applied.names()));
   }
 }

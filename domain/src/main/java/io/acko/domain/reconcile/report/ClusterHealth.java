@@ -156,7 +156,7 @@ record ClusterHealth(
       // While a factor is deferred, a pod has the hash of the spec but not all of its values.
       if (!ReplicationFactors.of(spec)
           .differFrom(cache.get(new Computation.FactorsInFile(files)))) {
-        hashes.put(rack.id(), ServerConfig.of(spec, rack).hash());
+        hashes.put(rack.id(), ServerConfig.of(spec, rack).hash(observed.names()));
       }
     }
     return observed.pods().stream()

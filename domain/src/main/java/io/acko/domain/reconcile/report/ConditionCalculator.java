@@ -87,11 +87,21 @@ final class ConditionCalculator {
     }
     String count = next.health() + " pods ready";
     boolean available = health.ready() > 0;
-    put(
-        ConditionType.AVAILABLE,
-        Status.of(available),
-        available ? "ClusterAvailable" : "NoPodReady",
-        count);
+    // A server that has lost its cluster still passes its readiness probe.
+    next.problem(Reason.CLUSTER_INCOMPLETE)
+        .ifPresentOrElse(
+            outage ->
+                put(
+                    ConditionType.AVAILABLE,
+                    Status.FALSE,
+                    outage.reason().text(),
+                    outage.message()),
+            () ->
+                put(
+                    ConditionType.AVAILABLE,
+                    Status.of(available),
+                    available ? "ClusterAvailable" : "NoPodReady",
+                    count));
     if (ready == Status.TRUE && phase.phase() == ClusterPhase.COMPLETED) {
       put(ConditionType.READY, ready, "AllPodsReady", count);
       return;

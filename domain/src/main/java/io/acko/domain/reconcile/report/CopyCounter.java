@@ -182,9 +182,7 @@ final class CopyCounter {
       return Optional.of("a full replica may lack writes");
     }
     List<String> lost = List.copyOf(state.lostNodes().keySet());
-    if (!lost.isEmpty()
-        && DataLossDetector.replicasOn(lost, stable, observed)
-            >= stable.storage().replicas().getOrDefault(namespace, 1)) {
+    if (!lost.isEmpty() && DataLossDetector.mayHoldAllReplicas(lost, namespace, state, observed)) {
       return Optional.of("all replicas of some records may have left");
     }
     boolean migrating =

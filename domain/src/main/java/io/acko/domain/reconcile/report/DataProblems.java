@@ -22,7 +22,6 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -102,7 +101,14 @@ final class DataProblems {
   private static Problem loss(StatusInput input, PossibleDataLoss loss, PlannedChange planned) {
     String namespaces = String.join(", ", loss.namespaces());
     String pods = String.join(", ", loss.pods());
-    if (loss.onlyRecentWrites()) {
+    if (loss.kind() == PossibleDataLoss.Kind.OVERWRITTEN) {
+      return new Problem(
+          Reason.RECORDS_MAY_BE_OVERWRITTEN,
+          namespaces,
+          "Records of namespace %s may be lost or incomplete: the cluster may have served clients while their current copies were only on %s. An update during that time replaces the stored record"
+              .formatted(namespaces, pods));
+    }
+    if (loss.kind() == PossibleDataLoss.Kind.RECENT_WRITES) {
       return new Problem(
           Reason.RECENT_WRITES_MAY_BE_LOST,
           namespaces,
@@ -175,15 +181,10 @@ final class DataProblems {
         lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).toList();
     List<String> withoutReplica =
         state.lastStable().stream()
-            .flatMap(
-                stable ->
-                    stable.storage().replicas().entrySet().stream()
-                        .filter(
-                            replicas ->
-                                replicas.getValue()
-                                    <= DataLossDetector.replicasOn(
-                                        absent, stable, input.observed())))
-            .map(Map.Entry::getKey)
+            .flatMap(stable -> stable.storage().replicas().keySet().stream())
+            .filter(
+                namespace ->
+                    DataLossDetector.mayHoldAllReplicas(absent, namespace, state, input.observed()))
             .toList();
     if (withoutReplica.isEmpty() && planned.isOnTrack()) {
       return Optional.empty();

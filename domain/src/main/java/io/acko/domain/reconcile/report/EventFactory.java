@@ -17,10 +17,12 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,21 +142,27 @@ public final class EventFactory {
       case WriteStep.Annotate annotate ->
           annotate.annotation().equals(ObjectNames.REFILL_COMMAND)
               ? RefillEvents.of(annotate, observed)
-              : resumedWithoutPod(annotate);
+              : Optional.empty();
       case WriteStep.PatchMetadata _, WriteStep.PatchPod _, WriteStep.SendInfoCommands _ ->
           Optional.empty();
     };
   }
 
-  /** Reports a pod that was not ready when the cluster resumed from hibernation. */
-  private static Optional<ClusterEvent> resumedWithoutPod(WriteStep.Annotate step) {
-    return step.annotation().equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
-        ? Optional.of(
-            ClusterEvent.warning(
-                "ResumedWithMissingPod",
-                step.target().name() + " is not ready; the cluster resumes without it",
-                "woken/" + step.precondition().uid().text()))
-        : Optional.empty();
+  /** Reports each pod that was not ready when the cluster resumed from hibernation. */
+  public static List<ClusterEvent> resumedWithoutPods(
+      ObservedCluster observed, ClusterStatus after) {
+    Optional<HibernationState> hibernation = observed.storedState().hibernation();
+    if (hibernation.isEmpty() || after.operatorState().hibernation().isPresent()) {
+      return List.of();
+    }
+    return HibernationProgress.missing(observed, hibernation.get()).stream()
+        .map(
+            pod ->
+                ClusterEvent.warning(
+                    "ResumedWithMissingPod",
+                    pod + " is not ready; the cluster resumes without it",
+                    "woken/" + pod + "/" + hibernation.get().startTime()))
+        .toList();
   }
 
   /**

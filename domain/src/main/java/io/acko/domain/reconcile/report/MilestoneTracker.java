@@ -9,6 +9,7 @@ import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Milestones;
+import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.RestartReason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,7 +50,7 @@ final class MilestoneTracker {
     return input
         .operatorState()
         .possibleDataLoss()
-        .filter(loss -> !loss.onlyRecentWrites())
+        .filter(loss -> loss.kind() != PossibleDataLoss.Kind.RECENT_WRITES)
         .filter(loss -> !lifecycle.cacheNamespaces().containsAll(loss.namespaces()))
         .map(loss -> loss.time().truncatedTo(ChronoUnit.SECONDS));
   }

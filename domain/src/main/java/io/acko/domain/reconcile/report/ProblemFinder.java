@@ -42,6 +42,12 @@ final class ProblemFinder {
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
     planned.problem().ifPresent(all::add);
     DataProblems.heldMigrations(input, next).ifPresent(all::add);
+    Optional<Problem> incomplete = IncompleteClusterProblem.of(input);
+    if (incomplete.isPresent()) {
+      // The nodes have left the cluster because of the minimum, and not because of the network.
+      all.removeIf(problem -> problem.reason() == Reason.MEMBER_SPLIT);
+      all.add(incomplete.get());
+    }
     all.addAll(DataProblems.of(input, pods, planned));
     all.addAll(health.serviceProblems());
     all.addAll(FeatureProblems.of(input));

@@ -149,8 +149,7 @@ public final class StatusCalculator {
         .filter(one -> !one.aerospikeConfig().equals(before.aerospikeConfig()))
         .filter(
             one ->
-                before.appliedSpec().isPresent()
-                    && ConfigUpdate.hasReachedAllNodes(one, observed.pods()))
+                before.appliedSpec().isPresent() && ConfigUpdate.hasReachedAllNodes(one, observed))
         .findFirst()
         .map(one -> one.aerospikeConfig().filter(StatusCalculator::fits))
         .orElse(before.aerospikeConfig());

@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
@@ -34,8 +35,8 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
     ServerConfig next = ServerConfig.of(desired, rack);
     SortedMap<String, ConfigUpdate> updates = new TreeMap<>();
     for (ServerConfig from : recorded(resource, rack).filter(one -> !one.equals(next)).toList()) {
-      String before = from.hash();
-      String after = next.hash();
+      String before = from.hash(resource.names());
+      String after = next.hash(resource.names());
       // A pod that was created during the change has the template of one and the file of the other.
       List<String> hashes =
           List.of(before, ConfigHash.of(before, after), ConfigHash.of(after, before));
@@ -99,16 +100,18 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   /** Returns whether the spec enables dynamic updates and all ready nodes run its configuration. */
-  public static boolean hasReachedAllNodes(ClusterSpec spec, List<ObservedPod> pods) {
+  public static boolean hasReachedAllNodes(ClusterSpec spec, ObservedCluster observed) {
     List<ObservedPod> ready =
-        pods.stream().filter(pod -> pod.isServerReady() && !pod.hasLostSettings()).toList();
+        observed.pods().stream()
+            .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+            .toList();
     return spec.enableDynamicConfigUpdate()
         && !ready.isEmpty()
         && ready.stream()
             .allMatch(
                 pod ->
                     spec.rack(pod.rack())
-                        .map(rack -> ServerConfig.of(spec, rack).hash())
+                        .map(rack -> ServerConfig.of(spec, rack).hash(observed.names()))
                         .equals(Optional.of(pod.revision().configHash())));
   }
 }

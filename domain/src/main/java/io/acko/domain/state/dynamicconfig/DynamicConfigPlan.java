@@ -77,8 +77,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
       if (set.rack().isPresent()) {
         Rack rack = set.rack().get();
-        String from = ServerConfig.of(applied, applied.rackOr(rack)).hash();
-        String to = ServerConfig.of(observed.spec(), rack).hash();
+        String from = ServerConfig.of(applied, applied.rackOr(rack)).hash(observed.names());
+        String to = ServerConfig.of(observed.spec(), rack).hash(observed.names());
         if (!from.equals(to)) {
           request.append(set.id()).append(from).append(to);
         }
@@ -143,7 +143,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       return List.of();
     }
     ServerConfig desired = ServerConfig.of(observed.spec(), rack);
-    String before = ServerConfig.of(applied, applied.rackOr(rack)).hash();
+    String before = ServerConfig.of(applied, applied.rackOr(rack)).hash(observed.names());
     List<DynamicSetting> limits =
         Stream.of(
                 limit(desired, "migrate-threads", 1), limit(desired, "migrate-max-num-incoming", 4))
@@ -152,8 +152,9 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     return joining.stream()
         .filter(
             pod ->
-                !limits.isEmpty() && !List.of(before, desired.hash()).contains(pod.runningHash()))
-        .map(pod -> new Target(pod, limits, false, desired.hash()))
+                !limits.isEmpty()
+                    && !List.of(before, desired.hash(observed.names())).contains(pod.runningHash()))
+        .map(pod -> new Target(pod, limits, false, desired.hash(observed.names())))
         .toList();
   }
 
@@ -178,7 +179,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
             .toList();
     return limits.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Target(pod, limits, /* avoidsRestart= */ false, desired.hash()));
+        : Optional.of(
+            new Target(pod, limits, /* avoidsRestart= */ false, desired.hash(observed.names())));
   }
 
   private static boolean isLimitAndNotLower(DynamicSetting setting, RunningConfig config) {
@@ -228,6 +230,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         update.change().changes().stream()
             // ReplicationFactorPolicy decides when a factor is set.
             .filter(one -> !ReplicationFactors.isFactor(one))
+            // MinClusterSizePolicy sets this one, also on nodes that have no cluster.
+            .filter(one -> !one.path().endsWith(ServerConfig.MIN_CLUSTER_SIZE))
             .filter(
                 one ->
                     whole

@@ -34,7 +34,8 @@ public final class LostLocalPvcs {
         .toList();
   }
 
-  private static List<Pvc> of(ObservedCluster observed, ObservedPod pod) {
+  /** Returns the pod's PVCs whose volume is lost. */
+  public static List<Pvc> of(ObservedCluster observed, ObservedPod pod) {
     return pod.awaitsNode()
         ? LocalPvcs.of(observed, List.of(pod.name())).stream()
             .filter(pvc -> isOutOfReach(observed, pvc))

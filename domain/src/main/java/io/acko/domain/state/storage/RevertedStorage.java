@@ -39,7 +39,9 @@ public record RevertedStorage(String namespace, String problem) {
     ClusterSpec spec = observed.spec();
     Rack before = applied.rackOr(rack);
     List<String> validated =
-        List.of(ServerConfig.of(spec, rack).hash(), ServerConfig.of(applied, before).hash());
+        List.of(
+            ServerConfig.of(spec, rack).hash(observed.names()),
+            ServerConfig.of(applied, before).hash(observed.names()));
     List<String> pods =
         RackTopology.of(observed).forRack(rack.id()).map(RackStatefulSet::pods).orElse(List.of());
     // The settings of a removed rack are known only if it was applied in full.

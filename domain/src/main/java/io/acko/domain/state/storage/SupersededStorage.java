@@ -35,7 +35,8 @@ public final class SupersededStorage {
     observed
         .resource()
         .desiredAndAppliedSpecs()
-        .forEach(spec -> files.remove(ServerConfig.of(spec, spec.rackOr(rack)).hash()));
+        .forEach(
+            spec -> files.remove(ServerConfig.of(spec, spec.rackOr(rack)).hash(observed.names())));
     SortedMap<String, String> annotations = new TreeMap<>();
     files.forEach(
         (hash, file) -> {

@@ -61,7 +61,7 @@ public record DesiredRevision(
     ClusterSpec spec = resource.spec();
     return new DesiredRevision(
         spec.image(),
-        ServerConfig.of(spec, rack).hash(),
+        ServerConfig.of(spec, rack).hash(resource.names()),
         PodSpecHash.digest(spec, rack),
         "",
         Optional.empty(),

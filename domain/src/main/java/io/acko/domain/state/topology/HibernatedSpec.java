@@ -97,7 +97,7 @@ public final class HibernatedSpec {
     if (state.hibernation().isPresent()) {
       boolean isBack =
           !requested
-              && MinClusterSize.missing(observed, state.hibernation().get()).isEmpty()
+              && HibernationProgress.missing(observed, state.hibernation().get()).isEmpty()
               && observed.pods().stream().noneMatch(ObservedPod::terminating);
       return isBack ? Optional.empty() : observed.status().appliedSpec();
     }

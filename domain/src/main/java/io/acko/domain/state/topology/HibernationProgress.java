@@ -1,11 +1,13 @@
 package io.acko.domain.state.topology;
 
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -62,5 +64,12 @@ public final class HibernationProgress {
         .allMatch(
             name ->
                 observed.pod(name).filter(pod -> pod.uid().equals(recorded.get(name))).isPresent());
+  }
+
+  /** Returns the hibernated pods that are not ready yet. */
+  public static List<String> missing(ObservedCluster observed, HibernationState hibernation) {
+    return hibernation.memberPods().keySet().stream()
+        .filter(pod -> observed.pod(pod).filter(ObservedPod::isServerReady).isEmpty())
+        .toList();
   }
 }

@@ -509,8 +509,14 @@ public final class PendingPods {
             .configMapEntry(pod.rack(), StartupFiles.MEMBERS)
             .filter(members -> !members.contains(pod.name() + "."))
             .isPresent();
+    String required =
+        observed
+            .configMapEntry(pod.rack(), StartupFiles.REQUIRED_MEMBERS)
+            .filter(count -> count.matches("[2-9]"))
+            .map(count -> count + " members")
+            .orElse("a member");
     return mustReachMember
-        ? "is initializing, and must reach the heartbeat port of a member to start"
+        ? "is initializing, and must reach the heartbeat port of " + required + " to start"
         : "is initializing";
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.failure.FailureKind;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Category;
 import java.util.Optional;
 
@@ -23,7 +24,7 @@ public final class PodFailures {
     return pod.containers()
         .problem()
         .filter(problem -> problem.reason().kind() == FailureKind.PERMANENT && !pod.terminating())
-        .filter(_ -> hasRevision(pod, observed.spec()) && !hasRun(observed, pod))
+        .filter(_ -> hasRevision(pod, observed.spec(), observed.names()) && !hasRun(observed, pod))
         .map(
             problem ->
                 new Failure.PodFailed(
@@ -36,7 +37,7 @@ public final class PodFailures {
         .status()
         .problem(Category.BREAKER_OPEN)
         .flatMap(problem -> observed.pod(problem.subject()))
-        .filter(pod -> hasRevision(pod, observed.spec()) && hasRun(observed, pod))
+        .filter(pod -> hasRevision(pod, observed.spec(), observed.names()) && hasRun(observed, pod))
         .isPresent();
   }
 
@@ -44,16 +45,20 @@ public final class PodFailures {
    * Returns whether the pod has the configuration and pod spec that the spec produces. It does not
    * compare with the StatefulSet, which gets a correction only later.
    */
-  public static boolean hasRevision(ObservedPod pod, ClusterSpec spec) {
+  public static boolean hasRevision(ObservedPod pod, ClusterSpec spec, ObjectNames names) {
     return spec.rack(pod.rack())
-        .filter(rack -> ServerConfig.of(spec, rack).hash().equals(pod.revision().configHash()))
+        .filter(rack -> ServerConfig.of(spec, rack).hash(names).equals(pod.revision().configHash()))
         .filter(rack -> PodSpecHash.matches(pod.revision().podSpecHash(), spec, rack))
         .isPresent();
   }
 
   /** Returns whether a server runs the pod's revision, or the whole cluster once did. */
   public static boolean hasRun(ObservedCluster observed, ObservedPod pod) {
-    return observed.resource().appliedSpec().filter(spec -> hasRevision(pod, spec)).isPresent()
+    return observed
+            .resource()
+            .appliedSpec()
+            .filter(spec -> hasRevision(pod, spec, observed.names()))
+            .isPresent()
         || observed.pods().stream()
             .filter(ObservedPod::isServerReady)
             .map(ObservedPod::revision)

@@ -130,7 +130,8 @@ public record RackStatefulSet(
     JsonObject hashes =
         object.body().map("spec").map("template").map("metadata").map("annotations");
     Rack settings = resource.rack(id);
-    return hashes.has(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, settings).hash())
+    return hashes.has(
+            ObjectNames.CONFIG_HASH, ServerConfig.of(spec, settings).hash(resource.names()))
         && PodSpecHash.matches(hashes.text(ObjectNames.POD_SPEC_HASH).orElse(""), spec, settings);
   }
 

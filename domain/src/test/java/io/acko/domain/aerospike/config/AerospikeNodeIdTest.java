@@ -50,7 +50,7 @@ class AerospikeNodeIdTest {
                   """
                       .formatted(own)));
       assertThat(ValidationFinding.errors(ConfigValidator.findings(spec, names))).isEmpty();
-      assertThat(ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of(), 0))
+      assertThat(ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of()))
           .contains(own.replace(":", ""))
           .doesNotContain(AerospikeNodeId.PLACEHOLDER);
     }

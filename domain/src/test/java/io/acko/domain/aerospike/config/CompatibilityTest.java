@@ -39,7 +39,7 @@ class CompatibilityTest {
   }
 
   private static String conf(ClusterSpec spec) {
-    return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of(), 0);
+    return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of());
   }
 
   private static List<ValidationFinding> findings(ClusterSpec spec) {

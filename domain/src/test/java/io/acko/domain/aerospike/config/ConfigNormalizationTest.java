@@ -30,7 +30,7 @@ class ConfigNormalizationTest {
   }
 
   private static String conf(ClusterSpec spec) {
-    return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of(), 0);
+    return ServerConfig.of(spec, spec.racks().getFirst()).render(NAMES, spec, List.of());
   }
 
   private static List<ValidationFinding> findings(ClusterSpec spec) {
@@ -161,8 +161,10 @@ class ConfigNormalizationTest {
         "{size: %d, aerospikeNetworkPolicy: {accessType: %s}, aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory}}]}}";
     ClusterSpec small = spec(text.formatted(1, "pod"));
     ClusterSpec large = spec(text.formatted(3, "hostInternal"));
-    assertThat(ServerConfig.of(small, small.racks().getFirst()).hash()).isEqualTo(config.hash());
-    assertThat(ServerConfig.of(large, large.racks().getFirst()).hash()).isEqualTo(config.hash());
+    assertThat(ServerConfig.of(small, small.racks().getFirst()).hash(NAMES))
+        .isEqualTo(config.hash(NAMES));
+    assertThat(ServerConfig.of(large, large.racks().getFirst()).hash(NAMES))
+        .isEqualTo(config.hash(NAMES));
     assertThat(conf(small)).isNotEqualTo(conf(large));
   }
 

@@ -181,7 +181,7 @@ class ConfigDiffTest {
   }
 
   private static String rendered(ObjectNames names, ClusterSpec spec) {
-    return ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of(), 0);
+    return ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of());
   }
 
   private static ConfFile read(String text) {

@@ -13,6 +13,7 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
@@ -26,6 +27,7 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,14 +127,14 @@ class HibernationPolicyTest {
       cluster.withUnappliedSpec(Clusters.persistent(size)).reconcile();
 
       assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
-      assertThat(file(cluster)).contains("min-cluster-size 3");
+      assertThat(minimum(cluster)).contains("3");
       comesBack(cluster);
       WriteStep.SendInfoCommands free =
           (WriteStep.SendInfoCommands) ScaleDowns.next(cluster, WHILE).getFirst();
-      assertThat(orders(free)).containsExactly("min-cluster-size=1");
+      assertThat(orders(free)).containsExactly("min-cluster-size=2");
       assertThat(cluster.operatorState().hibernation()).isEmpty();
       cluster.reconcile();
-      assertThat(file(cluster)).doesNotContain("min-cluster-size");
+      assertThat(minimum(cluster)).contains("2");
       if (size == 5) {
         assertThat(cluster.replicasOf("demo-0")).as("it grows at once").isEqualTo(5);
       } else {
@@ -245,7 +247,7 @@ class HibernationPolicyTest {
     cluster.reconcile();
 
     assertThat(cluster.operatorState().hibernation()).isPresent();
-    assertThat(file(cluster)).contains("min-cluster-size 3");
+    assertThat(minimum(cluster)).contains("3");
   }
 
   @Test
@@ -261,16 +263,7 @@ class HibernationPolicyTest {
         .as("commands skip the pod that is down")
         .extracting(AerospikeEndpoint::pod)
         .containsExactly("demo-0-0", "demo-0-2");
-    assertThat(steps)
-        .as("the pod is marked as outdated")
-        .anyMatch(
-            step ->
-                step
-                        instanceof
-                        WriteStep.Annotate(var pod, String annotation, String process, var _)
-                    && pod.name().equals("demo-0-1")
-                    && annotation.equals(ObjectNames.DYNAMIC_CONFIG_RUN_ID)
-                    && !process.equals("run-1"));
+
     assertThat(cluster.lastResult().events())
         .as("its event")
         .filteredOn(event -> event.message().contains("demo-0-1"))
@@ -292,7 +285,7 @@ class HibernationPolicyTest {
     assertThat(ScaleDowns.next(cluster, WHILE)).as("the state is unknown").isEmpty();
 
     cluster.joined("BAB");
-    assertThat(orders(ScaleDowns.next(cluster, WHILE).getFirst())).contains("min-cluster-size=1");
+    assertThat(orders(ScaleDowns.next(cluster, WHILE).getFirst())).contains("min-cluster-size=2");
     assertThat(orders(ScaleDowns.next(cluster, WHILE).getFirst())).contains("min-cluster-size=3");
   }
 
@@ -425,5 +418,9 @@ class HibernationPolicyTest {
   private static ClusterSpec hibernated(ClusterSpec spec) {
     JsonObject desired = JsonObject.build().put("hibernated", true).build();
     return ClusterSpec.read(spec.document().with("lifecycle", desired));
+  }
+
+  private static Optional<String> minimum(TestCluster cluster) {
+    return cluster.observed().configMapEntry(0, StartupFiles.MIN_CLUSTER_SIZE);
   }
 }

@@ -9,6 +9,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
@@ -63,7 +64,8 @@ class ResumeAsStoppedTest {
     }
     cluster.reconcile();
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(3);
-    assertThat(file(cluster)).contains("test.dat", "replication-factor 2", "min-cluster-size 3");
+    assertThat(file(cluster)).contains("test.dat", "replication-factor 2");
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.MIN_CLUSTER_SIZE)).contains("3");
   }
 
   @Test

@@ -500,13 +500,12 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void restartsSurplusPodToLowerMinClusterSize() {
+  void restartsNoPodToLowerMinClusterSize() {
     TestCluster cluster =
         TestCluster.stable(with(5, "{aerospikeConfig: {service: {min-cluster-size: 4}}}"));
     cluster.later(SOON).reconcile();
 
-    assertThat(takenWithin(cluster.withSpec(Clusters.spec(2)), Duration.ofMinutes(1)))
-        .containsExactly("demo-0-4");
+    assertThat(cluster.withSpec(Clusters.spec(2)).safety().revisions().outdated()).isEmpty();
   }
 
   @Test

@@ -378,7 +378,7 @@ class AccessAddressPolicyTest {
 
   private static String file(ClusterSpec spec) {
     return ServerConfig.of(spec, spec.racks().getFirst())
-        .render(new ObjectNames(Clusters.KEY), spec, List.of(), 0);
+        .render(new ObjectNames(Clusters.KEY), spec, List.of());
   }
 
   private static JsonObject template(ClusterSpec spec) {

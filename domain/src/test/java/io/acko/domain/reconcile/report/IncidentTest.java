@@ -195,7 +195,7 @@ class IncidentTest {
                         List.of("test"),
                         List.of(POD),
                         cluster.now().minus(Duration.ofHours(2)),
-                        false))));
+                        PossibleDataLoss.Kind.STORAGE_LOST))));
     assertThat(headline().state()).isEqualTo(State.DEGRADED);
 
     cluster.pod(POD).server(ServerContainerState.ENDED).failing(exit("OOMKilled", 137, ""));

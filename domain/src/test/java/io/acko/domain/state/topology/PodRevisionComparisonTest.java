@@ -127,11 +127,16 @@ class PodRevisionComparisonTest {
   @Test
   void mismatchedFileOutdatesPodOnlyWhenConfigMapMatches() {
     TestCluster first = TestCluster.stable(1);
-    String madeFor = ServerConfig.of(first.spec(), Rack.IMPLICIT).hash();
+    String madeFor =
+        ServerConfig.of(first.spec(), Rack.IMPLICIT).hash(new ObjectNames(Clusters.KEY));
     ClusterSpec changed = TestCluster.changed(first.spec());
     first
         .pod("demo-0-0")
-        .marked(madeFor + "+" + ServerConfig.of(changed, Rack.IMPLICIT).hash(), "run-1");
+        .marked(
+            madeFor
+                + "+"
+                + ServerConfig.of(changed, Rack.IMPLICIT).hash(new ObjectNames(Clusters.KEY)),
+            "run-1");
     ObservedCluster second = first.copy().withSpec(changed).observed();
     ObservedObject file = second.object(second.resource().names().configMap(0)).orElseThrow();
 
@@ -247,7 +252,7 @@ class PodRevisionComparisonTest {
   private static ObservedCluster ofAcko(ClusterStatus status) {
     ClusterSpec spec = Clusters.spec(2);
     ClusterResource resource = Clusters.resource(spec, 1, status);
-    String config = ServerConfig.of(spec, Rack.IMPLICIT).hash();
+    String config = ServerConfig.of(spec, Rack.IMPLICIT).hash(new ObjectNames(Clusters.KEY));
     JsonObject annotations =
         JsonObject.build()
             .put(ObjectNames.CONFIG_HASH, config)

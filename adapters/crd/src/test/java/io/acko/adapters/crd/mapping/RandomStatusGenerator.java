@@ -178,6 +178,7 @@ final class RandomStatusGenerator {
     return new PersistedOperatorState(
         new DisruptionState(
             maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),
+            maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),
             lost,
             new Journal(some(this::pendingDisruption).toList()),
             maybe(
@@ -206,7 +207,11 @@ final class RandomStatusGenerator {
         maybe(
             () ->
                 new PossibleDataLoss(
-                    List.of(text()), List.of(text()), time(), random.nextBoolean())),
+                    List.of(text()),
+                    List.of(text()),
+                    time(),
+                    PossibleDataLoss.Kind.values()[
+                        random.nextInt(PossibleDataLoss.Kind.values().length)])),
         maybe(this::time));
   }
 

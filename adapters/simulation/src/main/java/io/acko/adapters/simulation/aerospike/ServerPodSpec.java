@@ -26,9 +26,17 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int SERVICE_PORT = 3000;
 
-  /** Returns {@code aerospike.conf} as the init container writes it. */
+  /** Returns {@code aerospike.conf} as the init container and the start script write it. */
   Optional<String> conf() {
-    return PodFiles.of(store, pod).text("aerospike.conf").map(filling()::filledIn);
+    PodConf scripts = filling();
+    return PodFiles.of(store, pod)
+        .text("aerospike.conf")
+        .map(scripts::filledIn)
+        .map(
+            text ->
+                hasMigrationAgent()
+                    ? scripts.withMinClusterSize(text, PodFiles.inConfigMap(store, pod))
+                    : text);
   }
 
   private PodConf filling() {

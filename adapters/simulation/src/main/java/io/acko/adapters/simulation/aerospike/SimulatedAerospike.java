@@ -23,6 +23,7 @@ import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
@@ -129,20 +130,31 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return !waitsForCluster || server(pod.key()).filter(mesh::hasJoined).isPresent();
   }
 
-  /** Returns whether a pod's init container reaches one of the members that it must wait for. */
+  /** Returns whether a starting pod reaches the members that it must wait for. */
   public boolean reachesCluster(StoredObject pod) {
-    List<String> members =
-        PodFiles.of(store, pod)
-            .text(StartupFiles.MEMBERS)
-            .orElse("")
-            .lines()
-            .map(address -> address.substring(0, address.indexOf('.')))
-            .toList();
-    return PodFiles.of(store, pod).text(StartupFiles.MEMBERS).isEmpty()
-        || members.contains(pod.key().name())
-        || members.stream()
+    JsonObject configMap = PodFiles.of(store, pod);
+    List<String> members = StartupFiles.members(configMap);
+    boolean isListed = members.contains(pod.key().name());
+    if (configMap.text(StartupFiles.MEMBERS).isEmpty()
+        || (isListed && !hasLostFiles(pod, configMap))) {
+      return true;
+    }
+    long reached =
+        members.stream()
             .flatMap(member -> server(pod.key().sibling(Kinds.POD, member)).stream())
-            .anyMatch(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames());
+            .filter(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames())
+            .count();
+    int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(1);
+    return reached >= (isListed ? Math.min(required, members.size() - 1) : required);
+  }
+
+  /** A real pod checks this a little later, in the start script of its server container. */
+  private boolean hasLostFiles(StoredObject pod, JsonObject configMap) {
+    return configMap.has(StartupFiles.MEMBERS_HAVE_DATA, "true")
+        && parseConf(pod)
+            .accepted()
+            .filter(conf -> mesh.lacksDataFiles(conf, new ServerPodSpec(store, pod).mounts()))
+            .isPresent();
   }
 
   private ServerConf.ParseResult parseConf(StoredObject pod) {

@@ -2,6 +2,8 @@ package io.acko.adapters.simulation.engine;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The discrete-event engine: a virtual clock, an event queue, a trace and a seed. */
 public final class SimulationEngine {
@@ -11,7 +13,7 @@ public final class SimulationEngine {
   private final VirtualClock clock = new VirtualClock();
   private final EventQueue queue = new EventQueue();
   private final Trace trace;
-  private Runnable afterEvent = () -> {};
+  private final List<Runnable> afterEvent = new ArrayList<>();
 
   public SimulationEngine(Seed seed) {
     this(seed, TRACE_KEPT);
@@ -57,11 +59,11 @@ public final class SimulationEngine {
   }
 
   /**
-   * Sets a callback that runs after every event. Unlike a scheduled event, it does not affect the
+   * Adds a callback that runs after every event. Unlike a scheduled event, it does not affect the
    * run.
    */
   public void afterEachEvent(Runnable looking) {
-    afterEvent = looking;
+    afterEvent.add(looking);
   }
 
   /** Runs all events within the given duration. */
@@ -90,7 +92,7 @@ public final class SimulationEngine {
     EventQueue.Event event = queue.take();
     clock.advanceTo(event.atMillis());
     event.action().run();
-    afterEvent.run();
+    afterEvent.forEach(Runnable::run);
   }
 
   /** A condition to wait for. */

@@ -23,6 +23,11 @@ public final class PodFiles {
     if (!annotated.isEmpty()) {
       return annotated;
     }
+    return inConfigMap(store, pod);
+  }
+
+  /** Returns the current data of the ConfigMap that the pod mounts; empty if there is none. */
+  public static JsonObject inConfigMap(ObjectStore store, StoredObject pod) {
     return pod.spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("configMap", "name").stream())
         .flatMap(name -> store.get(pod.key().sibling(ObjectKind.CONFIG_MAP.kind(), name)).stream())

@@ -81,6 +81,8 @@ public final class ApiBudgetOracle implements Oracle {
   /** A former leader does not know the Retry-After that its successor received. */
   private final DelayedWriteDetector late;
 
+  private final ReconcileObservations views;
+
   private final Map<ClusterKey, UserInput> inputs = new TreeMap<>();
 
   public ApiBudgetOracle(
@@ -88,12 +90,14 @@ public final class ApiBudgetOracle implements Oracle {
       OperatorClock clock,
       SimulatedKubernetes kubernetes,
       DelayedWriteDetector late,
+      ReconcileObservations views,
       OracleViolations violations) {
     this.engine = engine;
     this.clock = clock;
     this.store = kubernetes.store();
     this.watches = kubernetes.watches();
     this.late = late;
+    this.views = views;
     this.violations = violations;
   }
 
@@ -171,8 +175,12 @@ public final class ApiBudgetOracle implements Oracle {
   private void checkRetryAfter(Sent write, IoRequest call) {
     boolean patchesCluster = write.verb() == Verb.PATCH && write.key().kind().equals(Kinds.CLUSTER);
     boolean protective =
-        call instanceof IoRequest.Write(var _, var step)
-            && PermanentFailureOracle.protectsPods(step);
+        call instanceof IoRequest.Write(var owner, var step)
+            && (PermanentFailureOracle.protectsPods(step)
+                || views
+                    .view(owner.key())
+                    .filter(view -> PermanentFailureOracle.changesOnlyMinimum(step, view))
+                    .isPresent());
     for (Deadline deadline : deadlines) {
       if (!patchesCluster
           && deadline.clockChanges() == clock.changeCount()

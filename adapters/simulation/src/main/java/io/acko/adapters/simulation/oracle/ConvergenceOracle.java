@@ -32,7 +32,16 @@ public final class ConvergenceOracle implements Oracle {
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
   public void requireWithin(Duration bound) {
     if (!engine.runUntil(this::isConverged, bound)) {
-      violations.report(this, "not stable within " + bound + ": " + difference().orElse(""));
+      violations.report(
+          this,
+          "not stable within "
+              + bound
+              + ": "
+              + difference().orElse("")
+              + "; the status says: "
+              + store.list(Kinds.CLUSTER).stream()
+                  .map(cluster -> cluster.clusterStatus().phaseReason())
+                  .toList());
     }
   }
 

@@ -31,6 +31,18 @@ public enum Exemption {
   /** Another node failed too shortly before a restart or an eviction for anyone to stop it. */
   FAILURE_AFTER_LAST_CHECK,
 
+  /** An update destroyed a stored record in a cluster that by design has no minimum size. */
+  NO_MIN_CLUSTER_SIZE,
+
+  /** An update destroyed a stored record, because the minimum size allows the loss of a rack. */
+  RACK_LOSS_TOLERATED,
+
+  /** An update destroyed a stored record before the operator could adjust the minimum size. */
+  MEMBERSHIP_NOT_OBSERVED,
+
+  /** Enough members were running, but an update used a copy that had missed writes. */
+  OLD_COPY_UPDATED,
+
   /** An older write won, because the clock of its server was ahead. */
   CLOCK_SKEW,
 

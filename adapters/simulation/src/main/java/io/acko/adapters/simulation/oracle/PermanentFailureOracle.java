@@ -5,9 +5,12 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcileMode;
@@ -71,7 +74,7 @@ public final class PermanentFailureOracle implements Oracle {
             .isPresent();
     if (shut
         && clock.changeCount() == settingsAtBeginning
-        && appliesSpec(call)
+        && appliesSpec(call, views.view(key).orElseThrow())
         && !protects(call)) {
       violations.report(this, "request while the breaker is open: " + call);
     }
@@ -194,7 +197,8 @@ public final class PermanentFailureOracle implements Oracle {
     Rack rack = earlier.rack(earlier.names().rackOf(set.target()).orElseThrow());
     JsonObject hashes =
         set.manifest().body().map("spec").map("template").map("metadata").map("annotations");
-    return hashes.has(ObjectNames.CONFIG_HASH, ServerConfig.of(earlier.spec(), rack).hash())
+    return hashes.has(
+            ObjectNames.CONFIG_HASH, ServerConfig.of(earlier.spec(), rack).hash(earlier.names()))
         && hashes.has(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(earlier.spec(), rack));
   }
 
@@ -207,14 +211,15 @@ public final class PermanentFailureOracle implements Oracle {
         && owner.lifecycle().isProtected();
   }
 
-  private static boolean appliesSpec(IoRequest call) {
+  private static boolean appliesSpec(IoRequest call, ObservedCluster view) {
     return switch (call) {
-      case IoRequest.Write write ->
-          !protectsPods(write.step()) && !repairs(write.owner(), write.step());
+      case IoRequest.Write write -> !isAllowed(write.step(), write.owner(), view);
       case IoRequest.DryRunApply dryRun ->
-          !dryRun.steps().stream()
-              .allMatch(step -> protectsPods(step) || repairs(dryRun.owner(), step));
-      case IoRequest.SendCommands _, IoRequest.CheckSuccessors _ -> true;
+          !dryRun.steps().stream().allMatch(step -> isAllowed(step, dryRun.owner(), view));
+      case IoRequest.SendCommands send ->
+          !send.step().commands().stream()
+              .allMatch(AdminCommand.CorrectMinClusterSize.class::isInstance);
+      case IoRequest.CheckSuccessors _ -> true;
       case IoRequest.ReadNodes _,
           IoRequest.ReadConfig _,
           IoRequest.VerifyVersions _,
@@ -223,5 +228,30 @@ public final class PermanentFailureOracle implements Oracle {
           IoRequest.UpdateStatus _ ->
           false;
     };
+  }
+
+  private static boolean isAllowed(WriteStep step, ClusterResource owner, ObservedCluster view) {
+    return protectsPods(step) || repairs(owner, step) || changesOnlyMinimum(step, view);
+  }
+
+  /**
+   * Returns whether the step writes a ConfigMap, and changes only the minimum cluster size in it.
+   */
+  static boolean changesOnlyMinimum(WriteStep step, ObservedCluster view) {
+    return step instanceof WriteStep.Apply apply
+        && apply.target().kind() == ObjectKind.CONFIG_MAP
+        && view.object(apply.target())
+            .filter(
+                stored -> otherEntries(stored.body()).equals(otherEntries(apply.manifest().body())))
+            .isPresent();
+  }
+
+  private static JsonObject otherEntries(JsonObject configMap) {
+    return configMap
+        .map("data")
+        .without(StartupFiles.MIN_CLUSTER_SIZE)
+        .without(StartupFiles.MEMBERS)
+        .without(StartupFiles.REQUIRED_MEMBERS)
+        .without(StartupFiles.MEMBERS_HAVE_DATA);
   }
 }

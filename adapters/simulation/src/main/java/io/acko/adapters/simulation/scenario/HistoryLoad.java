@@ -13,7 +13,8 @@ import java.util.TreeSet;
 
 /**
  * The client of every random run. Beside the inserts and updates of a {@link ClientLoad}, it
- * deletes keys and writes them again, writes records that expire, and truncates a set.
+ * deletes keys and writes them again, writes records that expire, and truncates a set. It also runs
+ * an {@link AccountLoad}.
  */
 final class HistoryLoad {
   private static final String NAMESPACE = "test";
@@ -29,6 +30,7 @@ final class HistoryLoad {
 
   private final SimulationEnvironment env;
   private final ClientLoad load;
+  private final AccountLoad accounts;
   private final HistoryOracle history;
   private final ResurrectionOracle resurrections;
   private final RandomStream random;
@@ -42,6 +44,7 @@ final class HistoryLoad {
     this.load = new ClientLoad(env);
     this.history = oracles.checkHistory(env, load.client());
     this.resurrections = oracles.checkDeletes(env);
+    this.accounts = new AccountLoad(env, oracles);
     this.random = env.engine().seed().stream("client");
   }
 
@@ -73,6 +76,7 @@ final class HistoryLoad {
     }
     started = true;
     history.checkIfComplete();
+    accounts.run();
     load.begin();
     for (int i = 0; i < KEYS; i++) {
       write(key(i), Duration.ZERO);
@@ -88,6 +92,7 @@ final class HistoryLoad {
   void beginUpdates() {
     started = true;
     history.checkIfComplete();
+    accounts.run();
     load.beginUpdates();
   }
 

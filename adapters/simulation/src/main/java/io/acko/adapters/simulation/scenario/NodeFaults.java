@@ -22,6 +22,9 @@ final class NodeFaults {
   /** Time for Aerospike nodes to detect a membership change. */
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
+  /** Time for Kubernetes to notice a failed machine, and for the kubelet to restart a server. */
+  private static final Duration REBOOT_OVERHEAD = Duration.ofSeconds(50);
+
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
 
@@ -46,6 +49,13 @@ final class NodeFaults {
         env.kubernetes().failNodeOf(one.key());
       }
     }
+  }
+
+  /** Kills a pod's server, and restarts it this long after Kubernetes has noticed the failure. */
+  void reboot(StoredObject pod, Duration outage) {
+    takesEffectWithin(outage.plus(REBOOT_OVERHEAD));
+    env.aerospike().kill(pod.key());
+    env.kubernetes().failNodeOf(pod.key(), outage);
   }
 
   /** Returns whether the pod is evicted or gone. Without a PDB, an eviction is a plain deletion. */

@@ -20,9 +20,11 @@ import io.acko.adapters.simulation.oracle.FaultToleranceOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
 import io.acko.adapters.simulation.oracle.HistoryOracle;
+import io.acko.adapters.simulation.oracle.HolderTracker;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
 import io.acko.adapters.simulation.oracle.LastReplicaOracle;
 import io.acko.adapters.simulation.oracle.MetadataOracle;
+import io.acko.adapters.simulation.oracle.NeedlessOutageOracle;
 import io.acko.adapters.simulation.oracle.NoDisruptionOnUnknownOracle;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.NoFalseAlarmOracle;
@@ -31,6 +33,7 @@ import io.acko.adapters.simulation.oracle.Oracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.oracle.OutsideCauseOracle;
 import io.acko.adapters.simulation.oracle.OwnershipOracle;
+import io.acko.adapters.simulation.oracle.PartialUpdateOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
@@ -64,6 +67,7 @@ public final class OracleSet {
   private final WriteBudgetOracle writeBudget;
   private final ExemptionOracle exemptions;
   private final TemporarySettingsOracle temporarySettings;
+  private final HolderTracker holders;
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
@@ -83,6 +87,7 @@ public final class OracleSet {
     writeBudget = new WriteBudgetOracle(store, violations);
     temporarySettings = add(env, new TemporarySettingsOracle(env.aerospike().mesh(), violations));
     exemptions = add(env, new ExemptionOracle(engine, violations));
+    holders = add(env, new HolderTracker(engine, store, env.aerospike(), env.operator()));
     List<Oracle> oracles =
         ofCluster ? createOracles(env) : List.of(new NoExceptionOracle(violations));
     oracles.forEach(oracle -> add(env, oracle));
@@ -118,8 +123,10 @@ public final class OracleSet {
         new NoExceptionOracle(violations),
         new OneDisruptionOracle(store, env.aerospike(), violations),
         new AvailabilityOracle(store, env.aerospike(), late, exemptions, violations),
+        new NeedlessOutageOracle(engine, env.aerospike().mesh(), holders, violations),
         writeBudget,
-        new ApiBudgetOracle(engine, env.operator().clock(), env.kubernetes(), late, violations),
+        new ApiBudgetOracle(
+            engine, env.operator().clock(), env.kubernetes(), late, views, violations),
         new ConfirmationOracle(engine, store, env.operator().clock(), late, violations),
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
@@ -201,6 +208,14 @@ public final class OracleSet {
             env.aerospike().mesh(), env.user().spec()::allowsHolds, alarms, violations);
     convergence.allowRefusedDrainsWhile(fitting::lacksRoomForDrain);
     return add(env, fitting);
+  }
+
+  /** Adds the oracle for a client that updates single bins. */
+  PartialUpdateOracle checkPartialUpdates(SimulationEnvironment env, String namespace) {
+    return add(
+        env,
+        new PartialUpdateOracle(
+            env.engine(), env.aerospike().mesh(), namespace, holders, exemptions, violations));
   }
 
   /** Adds the oracle for a client that deletes records. */

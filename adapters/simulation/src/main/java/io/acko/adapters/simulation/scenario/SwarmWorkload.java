@@ -48,6 +48,7 @@ final class SwarmWorkload {
     chooseBreaker(random);
     NodeFaults.chooseReplacement(env);
     EnvironmentFaults.installMutatingAdmission(env);
+    MultiPodOutages outages = new MultiPodOutages(env);
     if (scheduler.flag("cluster", "created under faults", random.happens(0.3))) {
       env.user().spec().enterprise(scheduler.flag("cluster", "enterprise", random.happens(0.3)));
       engine.after(within(random, "operator", "starts after"), env.operator()::start);
@@ -57,6 +58,7 @@ final class SwarmWorkload {
       new HoldFaults(env).begin();
     } else {
       cluster.create(load);
+      outages.plan(length);
     }
     SwarmFaults faults = new SwarmFaults(engine.seed(), scheduler);
     env.kubernetes().api().add(faults);
@@ -83,6 +85,7 @@ final class SwarmWorkload {
     environmentFaults.end();
     env.kubernetes().watches().delayUpTo(Duration.ofMillis(80));
     env.operator().start();
+    outages.finish();
     topology.finish();
     cluster.makeRoom();
     engine.runUntil(environmentFaults::haveTakenEffect, LENGTH);

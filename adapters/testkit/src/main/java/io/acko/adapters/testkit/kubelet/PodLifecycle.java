@@ -168,7 +168,13 @@ final class PodLifecycle {
     }
     // The init container runs once, so a restarted server reads the same file.
     copied = pod.getSpec().getInitContainers().isEmpty() ? JsonObject.EMPTY : files.get();
-    startServer(pod, server.get(), file.map(placeholders(pod)::filledIn), now);
+    JsonObject configMap = conf.files(pod).map(JsonObject::ofTexts).orElse(JsonObject.EMPTY);
+    PodConf scripts = placeholders(pod);
+    startServer(
+        pod,
+        server.get(),
+        file.map(scripts::filledIn).map(text -> scripts.withMinClusterSize(text, configMap)),
+        now);
   }
 
   /** Initializes the volumes once per pod, like the real script. */

@@ -23,6 +23,9 @@ record DisruptionStatus(
                 + " migrations.")
         Optional<StableSnapshotStatus> lastStable,
     @JsonPropertyDescription(
+            "The pods that hold the records, if the cluster has recovered without a pod or another pod has joined since lastStable.")
+        Optional<StableSnapshotStatus> holders,
+    @JsonPropertyDescription(
             "Aerospike nodes that have left the cluster since lastStable, by pod name.")
         Map<String, LostNodeStatus> lostNodes,
     @JsonPropertyDescription(
@@ -58,6 +61,7 @@ record DisruptionStatus(
     return Optional.of(
         new DisruptionStatus(
             state.lastStable().map(StableSnapshotStatus::of),
+            state.holders().map(StableSnapshotStatus::of),
             mapValues(state.lostNodes(), LostNodeStatus::of),
             state.journal().entries().stream().map(JournalEntryStatus::of).toList(),
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
@@ -74,6 +78,7 @@ record DisruptionStatus(
     DisruptionState state =
         new DisruptionState(
             lastStable.map(StableSnapshotStatus::toDomain),
+            holders.map(StableSnapshotStatus::toDomain),
             mapValues(lostNodes, LostNodeStatus::toDomain),
             new Journal(journal.stream().flatMap(entry -> entry.toDomain().stream()).toList()),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),

@@ -4,22 +4,40 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.status.PossibleDataLoss;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** A possible loss of all replicas of some records. */
 record PossibleDataLossStatus(
     @JsonPropertyDescription("The affected Aerospike namespaces.") List<String> namespaces,
-    @JsonPropertyDescription("The pods that lost their storage.") List<String> pods,
+    @JsonPropertyDescription("The pods that together may have held all replicas of some records.")
+        List<String> pods,
     @JsonPropertyDescription("Time at which the loss was first observed.") Instant time,
     @JsonPropertyDescription(
             "Whether the storage was kept, so that only unflushed writes are affected.")
-        boolean onlyRecentWrites) {
+        boolean onlyRecentWrites,
+    @JsonPropertyDescription(
+            "True if the storage was kept, but the cluster served without it, so that updates may have replaced stored records.")
+        Optional<Boolean> overwritten) {
 
   static PossibleDataLossStatus of(PossibleDataLoss loss) {
     return new PossibleDataLossStatus(
-        loss.namespaces(), loss.pods(), loss.time(), loss.onlyRecentWrites());
+        loss.namespaces(),
+        loss.pods(),
+        loss.time(),
+        loss.kind() == PossibleDataLoss.Kind.RECENT_WRITES,
+        loss.kind() == PossibleDataLoss.Kind.OVERWRITTEN ? Optional.of(true) : Optional.empty());
   }
 
   PossibleDataLoss toDomain() {
-    return new PossibleDataLoss(namespaces, pods, time, onlyRecentWrites);
+    return new PossibleDataLoss(namespaces, pods, time, kind());
+  }
+
+  private PossibleDataLoss.Kind kind() {
+    if (overwritten.orElse(false)) {
+      return PossibleDataLoss.Kind.OVERWRITTEN;
+    }
+    return onlyRecentWrites
+        ? PossibleDataLoss.Kind.RECENT_WRITES
+        : PossibleDataLoss.Kind.STORAGE_LOST;
   }
 }

@@ -1,6 +1,10 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.StartupFiles;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,6 +20,7 @@ public record PodConf(
   private static final Pattern ADDRESS_PLACEHOLDER =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
+  private static final Pattern MINIMUM = Pattern.compile("\tmin-cluster-size .*\n");
   private static final Pattern RACK_AND_ORDINAL = Pattern.compile("-(\\d{1,9})-(\\d{1,9})$");
 
   /** Returns the configuration with the placeholders replaced. */
@@ -29,6 +34,34 @@ public record PodConf(
       filled = nameAndValue.length == 2 ? fill(filled, nameAndValue[0], nameAndValue[1]) : filled;
     }
     return filled;
+  }
+
+  /**
+   * Sets {@code min-cluster-size} from the data of the ConfigMap, like the server's start script.
+   */
+  public String withMinClusterSize(String text, JsonObject configMap) {
+    if (configMap.isEmpty()) {
+      return text;
+    }
+    Optional<Integer> current = StartupFiles.number(configMap, StartupFiles.MIN_CLUSTER_SIZE);
+    boolean countsItself =
+        current.equals(StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS))
+            && !StartupFiles.members(configMap).contains(pod);
+    String line =
+        current
+            .map(size -> "\tmin-cluster-size " + (countsItself ? size + 1 : size) + "\n")
+            .or(
+                () ->
+                    MINIMUM
+                        .matcher(configMap.text("aerospike.conf").orElse(""))
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst())
+            .orElse("");
+    return MINIMUM
+        .matcher(text)
+        .replaceAll("")
+        .replaceFirst("(?m)^service \\{\n", "$0" + Matcher.quoteReplacement(line));
   }
 
   /** Replaces whole words only. */

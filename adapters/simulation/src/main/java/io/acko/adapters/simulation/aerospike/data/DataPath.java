@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,28 @@ public final class DataPath {
     }
     master.countWrite();
     return replicate(partition, generation, copy -> copy.put(name, record));
+  }
+
+  /**
+   * Changes some bins of a record without a set, and keeps the other bins. If the cluster has no
+   * copy of the record, the update creates a record with only the changed bins.
+   */
+  public Update update(String key, UnaryOperator<Bins> change, long now) {
+    PartitionTable table = asked.partitionTable();
+    if (table == null) {
+      return new Update(new Write.Rejected(Write.UNAVAILABLE), Bins.NONE, Bins.NONE);
+    }
+    Partition partition = partition(table, "", key);
+    if (!answers(partition.working()) || !partition.duplicates().stream().allMatch(this::answers)) {
+      return new Update(
+          new Write.InDoubt("a node with a copy does not answer"), Bins.NONE, Bins.NONE);
+    }
+
+    Bins before =
+        latest(partition, key).map(record -> Bins.parse(record.value())).orElse(Bins.NONE);
+    Bins after = change.apply(before);
+    Write outcome = write(partition, "", key, after.text(), now, Duration.ZERO);
+    return new Update(outcome, before, outcome instanceof Write.Rejected ? before : after);
   }
 
   /**
@@ -205,6 +228,9 @@ public final class DataPath {
     /** The write was not applied. */
     record Rejected(int code) implements Write {}
   }
+
+  /** The outcome of an update, with the master's bins. They are equal if nothing was written. */
+  public record Update(Write outcome, Bins before, Bins after) {}
 
   /** The outcome of a read. */
   public sealed interface Read {

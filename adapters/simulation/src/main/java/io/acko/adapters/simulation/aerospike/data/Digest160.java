@@ -25,7 +25,7 @@ public final class Digest160 {
   private Digest160() {}
 
   /** Returns the partition of a string key. The set may be empty. */
-  static int partition(String set, String key) {
+  public static int partition(String set, String key) {
     int slot = Math.floorMod(key.hashCode(), RECENT.length);
     Placement known = RECENT[slot];
     if (known == null || !known.key().equals(key) || !known.set().equals(set)) {

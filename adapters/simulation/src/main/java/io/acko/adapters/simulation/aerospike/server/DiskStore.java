@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 /** The persistent storage of all simulated servers. */
 final class DiskStore {
   private final int partitions;
+
+  /** The data files that a server has created, whether or not it has written records to them. */
+  private final TreeSet<VolumePath> created =
+      new TreeSet<>(Comparator.comparing(VolumePath::toString));
+
   private final TreeMap<NamespaceStorage, NodeNamespace> stored =
       new TreeMap<>(Comparator.comparing(NamespaceStorage::toString));
 
@@ -78,6 +83,7 @@ final class DiskStore {
               .orElseGet(() -> NodeNamespace.empty(server, namespace.name(), partitions));
       records += nodeNamespace.objects().all() - (int) nodeNamespace.bulk().records();
       server.namespaces().add(nodeNamespace);
+      created.addAll(NamespaceStorage.of(server, namespace).paths());
     }
     return records;
   }
@@ -112,17 +118,28 @@ final class DiskStore {
         .findFirst();
   }
 
+  boolean lacksDataFiles(ServerConf conf, VolumeMounts mounts) {
+    List<VolumePath> files =
+        conf.namespaces().stream()
+            .filter(namespace -> !namespace.block("storage-engine").values("file").isEmpty())
+            .flatMap(namespace -> NamespaceStorage.of(mounts, namespace).paths().stream())
+            .toList();
+    return !files.isEmpty() && files.stream().noneMatch(created::contains);
+  }
+
   List<NodeNamespace> all() {
     return List.copyOf(stored.values());
   }
 
   /** Returns the data that was erased. */
   List<NodeNamespace> empty(String volume, String path) {
+    created.remove(new VolumePath(volume, path));
     return erase(storage -> storage.paths().contains(new VolumePath(volume, path)));
   }
 
   /** Returns the data that was erased. */
   List<NodeNamespace> wipe(String volume) {
+    created.removeIf(path -> path.isOn(volume));
     metadata.keySet().removeIf(path -> path.isOn(volume));
     return erase(storage -> storage.isOn(volume));
   }

@@ -111,6 +111,11 @@ public final class Mesh {
     return diskStore.damagedPath(conf, mounts);
   }
 
+  /** Returns whether the configuration names data files, and none of them exists yet. */
+  public boolean lacksDataFiles(ServerConf conf, VolumeMounts mounts) {
+    return diskStore.lacksDataFiles(conf, mounts);
+  }
+
   /** Erases a volume. */
   public void wipe(String volume) {
     List<NodeNamespace> data = diskStore.wipe(volume);

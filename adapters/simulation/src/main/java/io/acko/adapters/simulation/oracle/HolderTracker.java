@@ -1,0 +1,277 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
+import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.operator.SimulatedOperator;
+import io.acko.adapters.simulation.oracle.Holders.Volume;
+import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Tracks which PVCs hold the records, and whether the operator had a chance to learn that. It reads
+ * the simulated servers about once a second, and never uses what the operator has calculated.
+ */
+public final class HolderTracker implements Oracle, MeshListener {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final SimulationEngine engine;
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
+  private final OperatorReaction reaction;
+  private final List<Runnable> checks = new ArrayList<>();
+  private final Map<String, Integer> erasures = new TreeMap<>();
+
+  /** The latest server on each volume that still has its content. The server may have stopped. */
+  private final Map<Volume, Server> servers =
+      new TreeMap<>(Comparator.comparing(Volume::pvcUid).thenComparingInt(Volume::erasures));
+
+  /** The volumes that were added while every record had a running copy, and are being filled. */
+  private final List<Volume> joiners = new ArrayList<>();
+
+  /** The earlier holders that the operator may still take for the current ones. */
+  private final List<Holders> earlier = new ArrayList<>();
+
+  private Holders holders = Holders.NONE;
+  private MinimumPolicy policy = MinimumPolicy.NONE;
+  private Optional<Instant> unobservedChange = Optional.empty();
+  private Instant nextSample = Instant.MIN;
+  private boolean minimumMayBeTooLow;
+  private boolean policyOutdated;
+  private boolean complete = true;
+
+  public HolderTracker(
+      SimulationEngine engine,
+      ObjectStore store,
+      SimulatedAerospike aerospike,
+      SimulatedOperator operator) {
+    this.engine = engine;
+    this.store = store;
+    this.aerospike = aerospike;
+    this.reaction = new OperatorReaction(engine, aerospike.mesh());
+    operator.addListener(reaction);
+    engine.afterEachEvent(this::sampleIfDue);
+  }
+
+  void afterEachSample(Runnable check) {
+    checks.add(check);
+  }
+
+  OperatorReaction reaction() {
+    return reaction;
+  }
+
+  MinimumPolicy policy() {
+    return policy;
+  }
+
+  Holders holders() {
+    return holders;
+  }
+
+  /** Returns whether the operator had a chance to apply the last change of members or policy. */
+  boolean isObserved() {
+    return unobservedChange.isEmpty();
+  }
+
+  /** Returns whether an unobserved change may need a higher minimum. A departure never does. */
+  boolean minimumMayBeTooLow() {
+    return minimumMayBeTooLow;
+  }
+
+  boolean hasJoiners() {
+    return !joiners.isEmpty();
+  }
+
+  /** Returns whether these servers are certain to have a current copy of every stored record. */
+  boolean isComplete(List<Server> group) {
+    return holders.with(joiners).areCoveredBy(volumesOf(group));
+  }
+
+  /**
+   * Like {@link #isComplete}, but without relying on a recovery that the operator may have missed.
+   */
+  boolean isKnownComplete(List<Server> group) {
+    return isComplete(group)
+        && earlier.stream().allMatch(one -> one.areCoveredBy(volumesOf(group)));
+  }
+
+  /** Returns whether these servers lack records, whichever holders the operator last observed. */
+  boolean isKnownIncomplete(List<Server> group) {
+    return Stream.concat(earlier.stream(), Stream.of(holders))
+        .noneMatch(one -> one.areCoveredBy(volumesOf(group)));
+  }
+
+  List<Volume> volumesOf(List<Server> group) {
+    return servers.entrySet().stream()
+        .filter(entry -> group.contains(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the data of the holders and joiners outside this group, by pod name. */
+  Map<String, NodeNamespace> dataOutside(List<Server> group, String namespace) {
+    Map<String, NodeNamespace> data = new TreeMap<>();
+    for (Volume volume : holders.with(joiners).absentFrom(volumesOf(group))) {
+      Optional.ofNullable(servers.get(volume))
+          .flatMap(server -> server.nodeNamespace(namespace))
+          .ifPresent(stored -> data.put(volume.pod(), stored));
+    }
+    return data;
+  }
+
+  @Override
+  public void changed(StoreChange change) {
+    policyOutdated |= change.isOf(Kinds.CLUSTER) || change.isOf(Kinds.STATEFUL_SET);
+  }
+
+  @Override
+  public void started(Server server) {
+    volumeOf(server)
+        .ifPresent(
+            volume -> {
+              servers.put(volume, server);
+              if (complete && !holders.volumes().contains(volume)) {
+                joiners.add(volume);
+                markChange();
+              }
+            });
+  }
+
+  @Override
+  public void erased(String volume, List<NodeNamespace> data) {
+    String pvcUid = withoutSubPath(volume);
+    if (servers.keySet().removeIf(one -> one.pvcUid().equals(pvcUid))) {
+      erasures.merge(pvcUid, 1, Integer::sum);
+    }
+  }
+
+  private void sampleIfDue() {
+    if (engine.now().isBefore(nextSample)) {
+      return;
+    }
+    nextSample = engine.now().plus(INTERVAL);
+    updatePolicy();
+
+    List<Server> running = aerospike.mesh().running();
+    List<Volume> present = volumesOf(running.stream().filter(one -> !one.isCutOff()).toList());
+    complete =
+        holders.areCoveredBy(present)
+            || holders.absentFrom(present).stream().noneMatch(servers::containsKey);
+    if (isStable(running) && (complete || hasDesiredSize(running))) {
+      setHolders(new Holders(present, replicas(running.getFirst()), policy.acrossRacks()));
+    }
+
+    // A server refuses a minimum above its cluster's size, so the operator cannot catch up while a
+    // member is away.
+    if (unobservedChange.filter(reaction::isDueFor).isPresent()
+        && holders.with(joiners).absentFrom(present).stream().noneMatch(servers::containsKey)) {
+      unobservedChange = Optional.empty();
+      minimumMayBeTooLow = false;
+      earlier.clear();
+    }
+    checks.forEach(Runnable::run);
+  }
+
+  private void updatePolicy() {
+    if (!policyOutdated) {
+      return;
+    }
+    policyOutdated = false;
+    for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
+      MinimumPolicy next = MinimumPolicy.of(cluster, store.list(Kinds.STATEFUL_SET));
+      if (!next.equals(policy)) {
+        policy = next;
+        markChange();
+      }
+    }
+  }
+
+  private void setHolders(Holders next) {
+    joiners.clear();
+    if (!next.equals(holders)) {
+      earlier.add(holders);
+      minimumMayBeTooLow |=
+          next.replicas() != holders.replicas() || !holders.volumes().containsAll(next.volumes());
+      unobservedChange = Optional.of(engine.now());
+      holders = next;
+    }
+  }
+
+  private void markChange() {
+    minimumMayBeTooLow = true;
+    unobservedChange = Optional.of(engine.now());
+  }
+
+  private static boolean isStable(List<Server> running) {
+    return !running.isEmpty()
+        && running.stream().allMatch(server -> server.isStableMemberOf(running.size()));
+  }
+
+  private boolean hasDesiredSize(List<Server> running) {
+    return store.list(Kinds.POD).size() == running.size()
+        && store.list(Kinds.CLUSTER).stream()
+            .anyMatch(cluster -> cluster.spec().integer("size").orElse(0) == running.size());
+  }
+
+  /** Returns the smallest number of replicas above 1 among the persistent namespaces, or else 1. */
+  private static int replicas(Server server) {
+    return persistentNamespaces(server)
+        .mapToInt(namespace -> (int) server.setting(namespace.name(), "replication-factor"))
+        .map(factor -> Math.min(factor, server.clusterView().size()))
+        .filter(replicas -> replicas > 1)
+        .min()
+        .orElse(1);
+  }
+
+  /** Returns the first PVC on which the server stores records. */
+  private Optional<Volume> volumeOf(Server server) {
+    ServerStartParameters start = server.startParameters();
+    return persistentNamespaces(server)
+        .map(namespace -> namespace.block("storage-engine"))
+        .flatMap(
+            storage ->
+                Stream.concat(storage.values("file").stream(), storage.values("device").stream()))
+        .map(path -> withoutSubPath(start.mounts().volume(path)))
+        .filter(uid -> store.list(Kinds.PVC).stream().anyMatch(pvc -> pvc.uid().text().equals(uid)))
+        .flatMap(
+            uid ->
+                store.list(Kinds.POD).stream()
+                    .filter(pod -> start.names().contains(pod.key().name()))
+                    .map(pod -> volume(pod, uid)))
+        .findFirst();
+  }
+
+  private Volume volume(StoredObject pod, String pvcUid) {
+    return new Volume(
+        pod.key().name(),
+        pod.label(ObjectNames.RACK_LABEL).orElse(""),
+        pvcUid,
+        erasures.getOrDefault(pvcUid, 0));
+  }
+
+  private static Stream<ConfBlock> persistentNamespaces(Server server) {
+    return server.startParameters().conf().namespaces().stream().filter(ServerConf::isPersistent);
+  }
+
+  private static String withoutSubPath(String volume) {
+    return volume.split("/", 2)[0];
+  }
+}

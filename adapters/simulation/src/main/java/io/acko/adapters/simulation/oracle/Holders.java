@@ -1,0 +1,51 @@
+package io.acko.adapters.simulation.oracle;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The PVCs that held all records at a time when the cluster had no migrations left.
+ *
+ * @param replicas how many of the PVCs held each record
+ * @param acrossRacks whether the replicas of a record were in different racks
+ */
+record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
+  /** The holders of a cluster that has stored nothing on PVCs. */
+  static final Holders NONE = new Holders(List.of(), 1, /* acrossRacks= */ false);
+
+  /**
+   * The content of a pod's PVC.
+   *
+   * @param erasures how often the PVC was emptied before, because an emptied PVC is no holder
+   */
+  record Volume(String pod, String rack, String pvcUid, int erasures) {}
+
+  /** Returns whether these volumes are certain to have a copy of every record. */
+  boolean areCoveredBy(List<Volume> present) {
+    List<Volume> absent = absentFrom(present);
+    return absent.size() < replicas
+        || (acrossRacks
+            && absent.size() < volumes.size()
+            && absent.stream().map(Volume::rack).distinct().count() == 1);
+  }
+
+  /** Returns whether no more holders are absent than after the loss of the largest rack. */
+  boolean resemblesRackLoss(List<Volume> present) {
+    int absent = absentFrom(present).size();
+    return volumes.stream()
+        .anyMatch(
+            one ->
+                volumes.stream().filter(other -> other.rack().equals(one.rack())).count()
+                    >= absent);
+  }
+
+  List<Volume> absentFrom(List<Volume> present) {
+    return volumes.stream().filter(volume -> !present.contains(volume)).toList();
+  }
+
+  /** Adds volumes to which migrations may have moved records since. */
+  Holders with(List<Volume> more) {
+    return new Holders(
+        Stream.concat(volumes.stream(), more.stream()).distinct().toList(), replicas, acrossRacks);
+  }
+}

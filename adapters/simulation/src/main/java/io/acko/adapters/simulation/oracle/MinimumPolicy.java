@@ -1,0 +1,88 @@
+package io.acko.adapters.simulation.oracle;
+
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterDefaults;
+import io.acko.domain.spec.LifecycleSettings;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What the user has chosen about {@code min-cluster-size}.
+ *
+ * @param overridden whether the spec sets its own value, or the cluster hibernates or resumes
+ * @param supported whether the cluster has the latest defaults and starts its pods in parallel
+ * @param acrossRacks whether the cluster promises to survive the loss of a rack
+ * @param expendable the Aerospike namespaces that are caches, or whose loss the user allows
+ * @param replicationFactors the values that the spec sets, by Aerospike namespace
+ */
+record MinimumPolicy(
+    boolean overridden,
+    boolean supported,
+    boolean acrossRacks,
+    Set<String> expendable,
+    Map<String, Integer> replicationFactors) {
+  /** The policy before the cluster exists. */
+  static final MinimumPolicy NONE =
+      new MinimumPolicy(
+          /* overridden= */ false,
+          /* supported= */ false,
+          /* acrossRacks= */ false,
+          Set.of(),
+          Map.of());
+
+  static MinimumPolicy of(StoredObject cluster, Collection<StoredObject> statefulSets) {
+    JsonObject spec = cluster.spec();
+    JsonObject config = spec.map("aerospikeConfig");
+    LifecycleSettings lifecycle = LifecycleSettings.in(spec);
+    Set<String> expendable = new TreeSet<>(lifecycle.cacheNamespaces());
+    cluster
+        .annotation(DataLossOverride.ANNOTATION)
+        .map(DataLossOverride::namespacesIn)
+        .ifPresent(expendable::addAll);
+    Map<String, Integer> factors = new TreeMap<>();
+    for (JsonObject namespace : config.list("namespaces").maps()) {
+      namespace
+          .integer("replication-factor")
+          .ifPresent(factor -> factors.put(namespace.text("name").orElse(""), factor));
+    }
+
+    boolean overridden =
+        config.map("service").get("min-cluster-size").isPresent()
+            || lifecycle.isHibernated()
+            || cluster.clusterStatus().operatorState().hibernation().isPresent();
+    boolean supported =
+        !isOrdered(spec.map("podSpec"))
+            && statefulSets.stream()
+                .allMatch(set -> hasLatestDefaults(set) && !isOrdered(set.spec()));
+    return new MinimumPolicy(
+        overridden,
+        supported,
+        spec.map("rackConfig").has("replicaPlacement", "AcrossRacks"),
+        expendable,
+        factors);
+  }
+
+  /** Returns whether the operator must protect this namespace, provided that it is on PVCs. */
+  boolean protects(String namespace) {
+    return supported
+        && !overridden
+        && !expendable.contains(namespace)
+        && replicationFactors.getOrDefault(namespace, 2) > 1;
+  }
+
+  private static boolean isOrdered(JsonObject spec) {
+    return spec.has("podManagementPolicy", "OrderedReady");
+  }
+
+  private static boolean hasLatestDefaults(StoredObject statefulSet) {
+    return statefulSet
+        .annotation(ClusterDefaults.ANNOTATION)
+        .equals(Optional.of(String.valueOf(ClusterDefaults.latest("").version())));
+  }
+}

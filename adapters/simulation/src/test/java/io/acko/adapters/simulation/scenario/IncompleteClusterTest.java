@@ -1,0 +1,332 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster on PVCs serves if every stored record has a running copy, and only then. */
+@Tag("full")
+@SimulationTest
+class IncompleteClusterTest {
+  private static final String MINIMUM = "min-cluster-size";
+  private static final String INCOMPLETE = "ClusterIncomplete";
+  private static final String OVERWRITTEN = "RecordsMayBeOverwritten";
+  private static final String FIRST = "demo-0-0";
+  private static final String SECOND = "demo-0-1";
+  private static final String THIRD = "demo-0-2";
+
+  /** Long enough for a recovery, and for the operator to observe it. */
+  private static final Duration A_WHILE = Duration.ofMinutes(3);
+
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(7, MeshSettings.slow());
+  private final SimulationEnvironment env = cluster.env();
+  private final AccountLoad accounts = new AccountLoad(env, cluster.oracles());
+
+  /** The pods that stay in their init container when they are recreated. */
+  private final Set<String> delayed = new TreeSet<>();
+
+  @Test
+  void allPodsAreDeletedAndStartUnevenly() {
+    start(3);
+    restartUnevenly(this::deleteAllPods);
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void statefulSetIsScaledToZero() {
+    start(3);
+    restartUnevenly(
+        () -> {
+          // Otherwise the operator could restore the replicas before any pod has stopped.
+          cluster.stopOperator();
+          ObjectStore store = env.kubernetes().store();
+          store.edit(
+              StoreWriter.USER,
+              pod(FIRST).key().sibling(Kinds.STATEFUL_SET, "demo-0"),
+              WriteCondition.ANY,
+              set -> set.with("spec", set.map("spec").with("replicas", JsonValue.of(0))));
+          cluster.await(() -> servers().isEmpty()).startOperator();
+        });
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void statefulSetIsDeleted() {
+    start(3);
+    restartUnevenly(() -> env.user().delete(Kinds.STATEFUL_SET, "demo-0"));
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void allPodsRestartWhileTheOperatorIsStopped() {
+    start(3);
+    cluster.stopOperator();
+    restartUnevenly(this::deleteAllPods);
+    cluster.await(() -> serving() == 3).startOperator();
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void clusterIsRecreatedOnItsPvcs() {
+    cluster.spec().retainPvcs(true);
+    start(3);
+    restartUnevenly(
+        () -> {
+          env.user().deleteCluster();
+          cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+          env.user().applySpec();
+        });
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void secondServerIsDownDuringAHold() {
+    startAndDrainUnderHold();
+    crash(SECOND, Duration.ofSeconds(1));
+    cluster.advance(Duration.ofMinutes(1));
+    assertRecoversUnharmed();
+  }
+
+  /** The server that kept running has the writes that the drained pod has missed. */
+  @Test
+  void drainedPodReturnsDuringAHoldBeforeTheCrashedOne() {
+    startAndDrainUnderHold();
+    crash(SECOND, A_WHILE.multipliedBy(2));
+    cluster.advance(Duration.ofSeconds(30));
+    delayed.clear();
+    cluster.advance(A_WHILE.multipliedBy(2));
+    assertRecoversUnharmed();
+  }
+
+  /** The cluster has recovered without the drained pod, so that pod no longer counts. */
+  @Test
+  void drainedPodThatReturnsAfterARecoveryKeepsWaiting() {
+    start(4);
+    drain(THIRD);
+    cluster.advance(A_WHILE);
+    stop(FIRST, SECOND);
+    delayed.remove(THIRD);
+    assertRefusesService();
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void twoFailuresWithARecoveryInBetweenKeepServing() {
+    start(5);
+    stop(FIRST);
+    cluster.advance(A_WHILE);
+    stop(SECOND);
+    assertThat(serving()).isEqualTo(3);
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void newPodsDoNotMakeUpTheMinimum() {
+    start(3);
+    stop(FIRST, SECOND);
+    cluster.edit(spec -> spec.size(5));
+    assertRefusesService();
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void podWithAReplacedPvcDoesNotMakeUpTheMinimum() {
+    start(3);
+    stop(FIRST, SECOND);
+    replaceWithPvc(SECOND);
+    assertRefusesService();
+    assertRecoversUnharmed();
+  }
+
+  @Test
+  void anotherPodCrashesDuringARefill() {
+    start(3);
+    // The other servers have no room for a second copy, so the refill starts from a single one.
+    cluster.fill(0.55).advance(A_WHILE);
+    List<Server> before = servers();
+    cluster.edit(spec -> spec.refillOperation("refill", THIRD));
+    cluster.await(
+        () -> servers().stream().anyMatch(one -> !before.contains(one) && one.hasMigrationsLeft()));
+    cluster.advance(Duration.ofSeconds(10));
+    assertThat(servers()).anyMatch(Server::hasMigrationsLeft);
+
+    crash(FIRST, Duration.ofSeconds(30));
+    cluster.advance(A_WHILE);
+    assertRecoversUnharmed();
+  }
+
+  @ParameterizedTest(name = "otherwise invalid: {0}")
+  @ValueSource(booleans = {false, true})
+  void minimumOfOneResumesServiceWithoutARestart(boolean invalid) {
+    start(3);
+    cluster.edit(spec -> spec.enterprise(invalid));
+    stop(FIRST, SECOND);
+    assertRefusesService();
+    assertThat(problem(INCOMPLETE).orElseThrow().action()).contains(MINIMUM);
+    Server survivor = servers().getFirst();
+    List<String> pods = cluster.podUids();
+
+    cluster.edit(spec -> spec.serviceParameter(MINIMUM, 1)).advance(A_WHILE);
+    assertThat(serving()).isOne();
+    assertThat(accounts.destroyed()).isPositive();
+
+    delayed.clear();
+    cluster.edit(spec -> spec.enterprise(false)).awaitReady();
+    assertThat(servers()).contains(survivor);
+    assertThat(cluster.podUids()).isEqualTo(pods);
+    assertThat(problem(OVERWRITTEN)).isPresent();
+    assertThat(cluster.isTrue(ConditionType.DATA_AT_RISK)).isTrue();
+  }
+
+  @Test
+  void replacingTheStoppedPodsAndTheirPvcsLeadsBackToService() {
+    start(3);
+    stop(FIRST, SECOND);
+    assertRefusesService();
+
+    replaceWithPvc(FIRST);
+    replaceWithPvc(SECOND);
+    cluster.awaitReady();
+
+    assertThat(serving()).isEqualTo(3);
+    assertThat(problem("RecordsMayBeLost")).isPresent();
+  }
+
+  @Test
+  void oracleFindsAMinimumThatIsTooLow() {
+    cluster.expectViolations("PartialUpdateOracle");
+    start(3);
+    overrideMinimum(1);
+    stop(FIRST, SECOND);
+    assertThat(accounts.destroyed()).isPositive();
+  }
+
+  @Test
+  void oracleFindsAMinimumThatIsTooHigh() {
+    cluster.expectViolations("NeedlessOutageOracle");
+    start(3);
+    overrideMinimum(3);
+    stop(FIRST);
+    assertThat(serving()).isZero();
+  }
+
+  private void start(int size) {
+    env.kubernetes()
+        .setReachabilityCheck(
+            pod -> !delayed.contains(pod.key().name()) && env.aerospike().reachesCluster(pod));
+    cluster.spec().pvcs(true).size(size).gracePeriodSeconds(10);
+    cluster.start();
+    accounts.run();
+    cluster.advance(A_WHILE);
+  }
+
+  private void startAndDrainUnderHold() {
+    start(3);
+    cluster.fill(0.55).advance(A_WHILE);
+    drain(THIRD);
+    cluster.advance(Duration.ofSeconds(30));
+    assertThat(servers()).hasSize(2).allMatch(Server::holdsMigrations);
+  }
+
+  /** Stops all servers with this action, and lets the pods start one after the other. */
+  private void restartUnevenly(Runnable stopAll) {
+    delayed.addAll(List.of(FIRST, SECOND, THIRD));
+    stopAll.run();
+    cluster.await(() -> servers().isEmpty()).advance(Duration.ofMinutes(1));
+    for (String pod : List.copyOf(delayed)) {
+      delayed.remove(pod);
+      cluster.advance(Duration.ofMinutes(1));
+    }
+  }
+
+  private void deleteAllPods() {
+    cluster.pods().forEach(pod -> cluster.deletePod(pod.name()));
+  }
+
+  private void stop(String... pods) {
+    delayed.addAll(List.of(pods));
+    List.of(pods).forEach(cluster::deletePod);
+    cluster.advance(Duration.ofSeconds(30));
+  }
+
+  private void drain(String pod) {
+    delayed.add(pod);
+    assertThat(new NodeFaults(env).drain(pod(pod))).isTrue();
+  }
+
+  private void crash(String pod, Duration outage) {
+    new NodeFaults(env).reboot(pod(pod), outage);
+  }
+
+  private void replaceWithPvc(String pod) {
+    pod(pod).pvcNames().forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
+    cluster.deletePod(pod);
+    delayed.remove(pod);
+  }
+
+  /** Gives the servers the value that a faulty operator would have left. */
+  private void overrideMinimum(int value) {
+    cluster.stopOperator();
+    env.user()
+        .pods()
+        .forEach(
+            pod ->
+                env.aerospike()
+                    .info(pod.key(), "set-config:context=service;" + MINIMUM + "=" + value));
+  }
+
+  private void assertRefusesService() {
+    cluster.advance(A_WHILE);
+    assertThat(serving()).isZero();
+    assertThat(problem(INCOMPLETE)).isPresent();
+  }
+
+  private void assertRecoversUnharmed() {
+    delayed.clear();
+    cluster.awaitReady();
+    assertThat(accounts.destroyed()).as("destroyed accounts").isZero();
+    assertThat(problem(INCOMPLETE)).isEmpty();
+    assertThat(problem(OVERWRITTEN)).isEmpty();
+  }
+
+  private Optional<Problem> problem(String reason) {
+    return cluster.status().problems().stream()
+        .filter(one -> one.reason().text().equals(reason))
+        .findFirst();
+  }
+
+  private StoredObject pod(String name) {
+    return env.user().pods().stream()
+        .filter(pod -> pod.key().name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private long serving() {
+    return servers().stream().filter(server -> server.clusterView().isMember()).count();
+  }
+
+  private List<Server> servers() {
+    return env.aerospike().mesh().running();
+  }
+}

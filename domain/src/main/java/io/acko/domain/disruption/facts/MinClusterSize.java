@@ -1,0 +1,175 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.HibernationProgress;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The {@code min-cluster-size} that the servers should have now (ADR 0097).
+ *
+ * <p>While all copies of a record are on stopped pods, the other servers take the record for
+ * absent. If a client then updates one bin, they create a new record, which later replaces the real
+ * one. Fewer servers than the minimum form no cluster and serve no client, which prevents that.
+ *
+ * <p>The first of these rules that applies gives the value:
+ *
+ * <ol>
+ *   <li>A cluster that hibernates or resumes requires all its members.
+ *   <li>A value in the spec is used, once the cluster has that many members.
+ *   <li>A cluster with {@link RequiredMembers} requires their count. The server also counts nodes
+ *       that lack the records, so the value is one higher for each such node.
+ *   <li>Otherwise it is 1, which is the server's default.
+ * </ol>
+ *
+ * @param size the value for the members of the cluster; at least 1
+ * @param required present if the value follows from the third rule
+ */
+public record MinClusterSize(int size, Optional<RequiredMembers> required) {
+  /** Any server may run alone. */
+  public static final MinClusterSize NONE = exactly(1);
+
+  /** Returns the value for the observed cluster and its history. */
+  public static MinClusterSize of(SafetyContext context) {
+    return context
+        .operatorState()
+        .hibernation()
+        .filter(
+            hibernation -> !HibernationProgress.missing(context.observed(), hibernation).isEmpty())
+        .map(hibernation -> exactly(hibernation.memberPods().size()))
+        .orElseGet(() -> outsideHibernation(context));
+  }
+
+  /** Returns the value that applies once a hibernation has ended. */
+  public static MinClusterSize outsideHibernation(SafetyContext context) {
+    MinClusterSize accepted =
+        specified(context.spec())
+            .map(value -> value.reachable(context))
+            .orElseGet(() -> calculated(context));
+    // The edit that ends an outage must also work while the rest of the spec cannot be applied.
+    return specified(context.observed().resource().requestedSpec())
+        .filter(requested -> requested.size <= accepted.size)
+        .orElse(accepted);
+  }
+
+  /**
+   * One edit can raise both the size and the minimum. A new pod that started with the higher
+   * minimum before enough pods have joined would dissolve the running cluster (server 8.1.2).
+   */
+  private MinClusterSize reachable(SafetyContext context) {
+    return RecordHolders.latest(context)
+        .map(holders -> exactly(Math.min(size, holders.pods().size())))
+        .orElse(this);
+  }
+
+  private static MinClusterSize exactly(int size) {
+    return new MinClusterSize(Math.max(1, size), Optional.empty());
+  }
+
+  private static Optional<MinClusterSize> specified(ClusterSpec spec) {
+    return ServerConfig.minClusterSize(spec).map(MinClusterSize::exactly);
+  }
+
+  private static MinClusterSize calculated(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    // With OrderedReady, the first pod would wait for pods that are created only once it is ready.
+    if (!observed.names().defaults().protectsStoredRecords()
+        || OrderedPodCreation.applies(observed)) {
+      return NONE;
+    }
+    return RequiredMembers.of(context)
+        .map(
+            required ->
+                new MinClusterSize(
+                    required.count() + nodesWithoutRecords(observed, required),
+                    Optional.of(required)))
+        .orElse(NONE);
+  }
+
+  /**
+   * Normally only the nodes that have joined are counted, so that a pod which cannot start or join
+   * does not make the next failure an outage. During an outage, every pod is counted that has
+   * passed its init containers, because its server could complete the cluster at any moment.
+   */
+  private static int nodesWithoutRecords(ObservedCluster observed, RequiredMembers required) {
+    boolean isOutage = !required.arePresent(observed);
+    return (int)
+        others(observed, required)
+            .filter(
+                pod ->
+                    isOutage
+                        ? pod.server() != ServerContainerState.ABSENT && !pod.terminating()
+                        : isWithRequiredMember(observed, required, pod.name()))
+            .count();
+  }
+
+  private static Stream<ObservedPod> others(ObservedCluster observed, RequiredMembers required) {
+    return observed.pods().stream().filter(pod -> !required.pods().contains(pod.name()));
+  }
+
+  /** Nodes without a cluster all have the key 0, and may be about to form one together. */
+  private static boolean isWithRequiredMember(
+      ObservedCluster observed, RequiredMembers required, String pod) {
+    return observed.clusterKey(pod) instanceof Reading.Known(var key)
+        && required.pods().stream().anyMatch(member -> observed.clusterKey(member).is(key));
+  }
+
+  /**
+   * Returns the value to send to each running server that has another one, by pod name. A member
+   * refuses a value above the size of its cluster (server 8.1.2), so it gets that value later.
+   */
+  public SortedMap<String, Integer> corrections(ObservedCluster observed) {
+    SortedMap<String, Integer> corrections = new TreeMap<>();
+    for (ObservedPod pod : observed.pods()) {
+      if (!(observed.node(pod.name()) instanceof Reading.Known(var node))
+          || isLeftAlone(observed, pod)) {
+        continue;
+      }
+      int running = node.minClusterSize().orElse(size);
+      int desired = valueFor(observed, pod.name(), running);
+      boolean isAccepted =
+          node.membership().member().is(false)
+              || node.membership().size().map(members -> members >= desired).is(true);
+      if (desired != running && isAccepted) {
+        corrections.put(pod.name(), desired);
+      }
+    }
+    return corrections;
+  }
+
+  /**
+   * Nodes that are cut off must not get the lower value of a cluster that has recovered without
+   * them. They would form a second cluster, and serve their outdated records.
+   */
+  private int valueFor(ObservedCluster observed, String pod, int running) {
+    if (required.isEmpty() || isWithRequiredMember(observed, required.get(), pod)) {
+      return size;
+    }
+    long responding =
+        others(observed, required.get())
+            .filter(other -> observed.node(other.name()).known().isPresent())
+            .count();
+    return Math.max(size, Math.min(running, required.get().count() + (int) responding));
+  }
+
+  /**
+   * A takeover changes no value on a pod of the Go operator. Only a later edit of the value does.
+   */
+  private static boolean isLeftAlone(ObservedCluster observed, ObservedPod pod) {
+    return pod.revision().templateHash().isEmpty()
+        && observed
+                .resource()
+                .desiredAndAppliedSpecs()
+                .map(MinClusterSize::specified)
+                .distinct()
+                .count()
+            == 1;
+  }
+}

@@ -1,0 +1,183 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.storage.ReplicatedStorage;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * How many of which pods must run, so that every stored record has a running copy (ADR 0097).
+ *
+ * <p>With five pods and two replicas, for example, any four pods have every record. If the volume
+ * of one pod is lost, all of the other four are required, and its empty replacement does not count.
+ *
+ * @param pods the pods whose stored records count
+ * @param count how many of them must run; from 1 to their number
+ */
+public record RequiredMembers(List<String> pods, int count) {
+  public RequiredMembers {
+    pods = List.copyOf(pods);
+  }
+
+  /** Returns the requirement; empty if the cluster has no stored records to protect. */
+  public static Optional<RequiredMembers> of(SafetyContext context) {
+    Optional<RecordHolders> latest = RecordHolders.latest(context);
+    if (latest.isEmpty()) {
+      return withoutHistory(context);
+    }
+    // If all of the latest holders have lost their storage, the older copies are the best ones.
+    RecordHolders holders =
+        context
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .filter(_ -> latest.get().intact().isEmpty())
+            .map(stable -> new RecordHolders(context, stable))
+            .orElse(latest.get());
+    return protectedReplicas(holders)
+        .map(replicas -> Math.max(replicas - 1, podsOfDispensableRack(holders)))
+        .flatMap(dispensable -> among(holders.intact(), holders.pods().size() - dispensable));
+  }
+
+  /** No wait brings back a lost volume, so at most all remaining pods are required. */
+  private static Optional<RequiredMembers> among(List<String> pods, int count) {
+    return pods.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new RequiredMembers(pods, Math.clamp(count, 1, pods.size())));
+  }
+
+  /**
+   * Returns the fewest replicas of a protected namespace. A namespace with replication factor 1 is
+   * not protected, because every restart would stop the cluster. A node that runs alone has one
+   * replica whatever the factor is, so the spec decides in that case.
+   */
+  public static Optional<Integer> protectedReplicas(RecordHolders holders) {
+    SafetyContext context = holders.context();
+    return holders.storedReplicas().entrySet().stream()
+        .filter(namespace -> !context.dataLossOverride().covers(namespace.getKey()))
+        .filter(
+            namespace ->
+                namespace.getValue() > 1
+                    || (holders.pods().size() == 1
+                        && protectedFactors(context).containsKey(namespace.getKey())))
+        .map(Map.Entry::getValue)
+        .min(Integer::compare);
+  }
+
+  private static Map<String, Integer> protectedFactors(SafetyContext context) {
+    Map<String, Integer> factors =
+        new TreeMap<>(ReplicatedStorage.factors(context.spec(), context.observed().names()));
+    factors.keySet().removeIf(context.dataLossOverride()::covers);
+    return factors;
+  }
+
+  /** A cluster with its replicas across racks promises to keep serving without its largest rack. */
+  private static int podsOfDispensableRack(RecordHolders holders) {
+    boolean isPromised =
+        holders
+            .context()
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .filter(
+                stable ->
+                    stable.storage().acrossRacks()
+                        && holders.pods().containsAll(stable.pods().keySet()))
+            .isPresent();
+    return isPromised ? Collections.max(RecordHolders.countByRack(holders.pods()).values()) : 0;
+  }
+
+  /**
+   * The status has no history if it was lost, or if the cluster was created again on its old PVCs.
+   * The ConfigMaps or those PVCs then show where the records are. A new cluster has neither.
+   */
+  private static Optional<RequiredMembers> withoutHistory(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    List<String> podsWithVolume =
+        Stream.concat(
+                observed.names().pods(context.spec()).stream(), context.topology().pods().stream())
+            .distinct()
+            .filter(pod -> hasVolume(observed, pod))
+            .sorted()
+            .toList();
+    Collection<Integer> factors =
+        podsWithVolume.isEmpty() ? List.of() : protectedFactors(context).values();
+    if (factors.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<RequiredMembers> published =
+        observed
+            .objects(ObjectKind.CONFIG_MAP)
+            .flatMap(configMap -> inFiles(configMap.body().map("data")).stream())
+            .findFirst();
+    if (published.isPresent()) {
+      List<String> remaining =
+          published.get().pods.stream().filter(podsWithVolume::contains).toList();
+      return among(remaining, published.get().count);
+    }
+    boolean isRecreated = context.topology().statefulSets().isEmpty();
+    return isRecreated
+        ? among(podsWithVolume, podsWithVolume.size() - Collections.min(factors) + 1)
+        : Optional.empty();
+  }
+
+  /** The PVCs are found by their names, because the StatefulSet may not exist yet. */
+  private static boolean hasVolume(ObservedCluster observed, String pod) {
+    return observed
+        .objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
+        .anyMatch(
+            pvc -> !Pvc.isUnbound(pvc) && !pvc.terminating() && !ClusterPvcs.isMarkedStale(pvc));
+  }
+
+  /** Reads the requirement from the data of a ConfigMap. */
+  public static Optional<RequiredMembers> inFiles(JsonObject data) {
+    return StartupFiles.number(data, StartupFiles.REQUIRED_MEMBERS)
+        .flatMap(count -> among(StartupFiles.members(data), count));
+  }
+
+  /** Returns whether enough of the pods have a server that could be a member of a cluster. */
+  public boolean arePresent(ObservedCluster observed) {
+    return pods.size() - absent(observed).size() >= count;
+  }
+
+  /**
+   * Returns the pods whose server is stopped, loading its records or unreachable. A started server
+   * that does not respond to the operator is not absent while the other nodes count an unseen
+   * member.
+   */
+  public List<String> absent(ObservedCluster observed) {
+    boolean hasUnseenMembers =
+        !FormedCluster.allOf(observed).stream().allMatch(FormedCluster::isFullyObserved);
+    return pods.stream()
+        .filter(name -> observed.node(name).known().isEmpty())
+        .filter(
+            name ->
+                !hasUnseenMembers
+                    || observed
+                        .pod(name)
+                        .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown())
+                        .isEmpty())
+        .toList();
+  }
+
+  /** Returns whether enough of the pods are among these members. */
+  public boolean areAmong(List<String> members) {
+    return pods.stream().filter(members::contains).count() >= count;
+  }
+
+  /** Returns whether every set of pods that meets this requirement also meets the other one. */
+  public boolean implies(RequiredMembers other) {
+    return count - pods.stream().filter(pod -> !other.pods.contains(pod)).count() >= other.count;
+  }
+}

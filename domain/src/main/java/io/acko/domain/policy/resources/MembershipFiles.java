@@ -1,0 +1,127 @@
+package io.acko.domain.policy.resources;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.RequiredMembers;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Builds the ConfigMap entries that keep a starting server from serving without the cluster's
+ * records, also while the operator is stopped. {@link StartupFiles} describes each entry.
+ */
+final class MembershipFiles {
+  static final List<String> KEYS =
+      List.of(
+          StartupFiles.MIN_CLUSTER_SIZE,
+          StartupFiles.MEMBERS,
+          StartupFiles.REQUIRED_MEMBERS,
+          StartupFiles.MEMBERS_HAVE_DATA);
+
+  private final ReconcileContext context;
+  private final MinClusterSize minimum;
+
+  MembershipFiles(ReconcileContext context) {
+    this.context = context;
+    this.minimum = MinClusterSize.of(context.safety());
+  }
+
+  /** Returns these entries from the data of a ConfigMap. */
+  static JsonObject in(JsonObject data) {
+    JsonObjectBuilder entries = JsonObject.build();
+    KEYS.forEach(key -> entries.putText(key, data.text(key)));
+    return entries.build();
+  }
+
+  /** Returns the desired entries of a rack. */
+  JsonObject of(int rack) {
+    JsonObject size = JsonObject.of(StartupFiles.MIN_CLUSTER_SIZE, String.valueOf(minimum.size()));
+    if (minimum.required().isEmpty()) {
+      boolean isDefault =
+          minimum.equals(MinClusterSize.NONE)
+              && ServerConfig.minClusterSize(context.spec()).isEmpty();
+      return membersForNewPods().overlaidBy(isDefault ? JsonObject.EMPTY : size);
+    }
+    RequiredMembers required = minimum.required().get();
+    return context
+        .owned(context.names().configMap(rack))
+        .map(configMap -> in(configMap.body().map("data")))
+        .filter(present -> stillServes(present, required))
+        .orElseGet(() -> size.overlaidBy(requirement(required)));
+  }
+
+  private JsonObject requirement(RequiredMembers required) {
+    return JsonObject.build()
+        .put(StartupFiles.REQUIRED_MEMBERS, String.valueOf(required.count()))
+        .putText(
+            StartupFiles.MEMBERS_HAVE_DATA, RecordHolders.latest(context.safety()).map(_ -> "true"))
+        .build()
+        .overlaidBy(members(required.pods()));
+  }
+
+  /**
+   * A cluster often recovers while one pod restarts, and the running servers then get a lower value
+   * until that pod is back. The entries stay as they are, as long as they are strict enough and the
+   * running pods meet them. Otherwise each restart would cost three writes of every ConfigMap.
+   */
+  private boolean stillServes(JsonObject present, RequiredMembers desired) {
+    if (context.operatorState().disruption().holders().isEmpty()) {
+      return false;
+    }
+    int size = StartupFiles.number(present, StartupFiles.MIN_CLUSTER_SIZE).orElse(0);
+    return size >= minimum.size()
+        && size <= desired.pods().size() - desired.absent(context.observed()).size()
+        && RequiredMembers.inFiles(present)
+            .filter(
+                published -> published.implies(desired) && published.arePresent(context.observed()))
+            .isPresent();
+  }
+
+  /**
+   * Even a cluster without required members makes a new pod wait for one member. A new node that
+   * reached none would form a cluster of its own and accept writes.
+   */
+  private JsonObject membersForNewPods() {
+    List<String> members =
+        context.operatorState().disruption().lastStable().stream()
+            .flatMap(stable -> stable.pods().keySet().stream())
+            .filter(ConfigMapSteps.existingPods(context)::contains)
+            .toList();
+    boolean addsPods = !members.containsAll(lastPodOfEachRack());
+    return addsPods && mayHoldData(members) ? members(members) : JsonObject.EMPTY;
+  }
+
+  private List<String> lastPodOfEachRack() {
+    ClusterSpec spec = context.spec();
+    return IntStream.range(0, spec.racks().size())
+        .filter(i -> spec.rackSizes().get(i) > 0)
+        .mapToObj(i -> context.names().pod(spec.racks().get(i).id(), spec.rackSizes().get(i) - 1))
+        .toList();
+  }
+
+  /** Members that are all down are worth waiting for only if their PVCs have data. */
+  private boolean mayHoldData(List<String> members) {
+    return context.observed().startedServers().stream()
+            .anyMatch(server -> members.contains(server.pod()))
+        || (context.pvcs().all().stream()
+                .anyMatch(pvc -> pvc.isBound() && members.contains(pvc.pod()))
+            && !context.safety().allowsTotalDataLoss());
+  }
+
+  private JsonObject members(List<String> pods) {
+    ClusterSpec spec = context.spec();
+    int port = ServerConfig.of(spec, spec.racks().getFirst()).heartbeatPort();
+    return JsonObject.of(
+        StartupFiles.MEMBERS,
+        pods.stream()
+            .map(pod -> context.names().podAddress(pod) + "/" + port + "\n")
+            .collect(Collectors.joining()));
+  }
+}

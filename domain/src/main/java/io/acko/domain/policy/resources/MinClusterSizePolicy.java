@@ -1,0 +1,98 @@
+package io.acko.domain.policy.resources;
+
+import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.CopiedRack;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.state.topology.RackStatefulSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Gives the running servers and the ConfigMaps the current {@link MinClusterSize}. This restarts no
+ * pod. It protects stored records, so it also runs while the spec is not applied.
+ */
+public final class MinClusterSizePolicy {
+  private MinClusterSizePolicy() {}
+
+  /** Sets the value on the running servers, including those that have no cluster. */
+  public static PolicyResult servers(ReconcileContext context) {
+    // A hibernation raises the value before its first pod stops, and lowers it after the resume.
+    if (context.specUnverified() || context.operatorState().hibernation().isPresent()) {
+      return new PolicyResult.InSync();
+    }
+    Map<String, Integer> corrections =
+        MinClusterSize.of(context.safety()).corrections(context.observed());
+    SortedMap<Integer, List<AerospikeEndpoint>> byValue = new TreeMap<>();
+    for (AerospikeEndpoint server : context.observed().queriedServers()) {
+      Integer value = corrections.get(server.pod());
+      if (value != null) {
+        byValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(server);
+      }
+    }
+    List<WriteStep> steps = new ArrayList<>();
+    byValue.forEach(
+        (value, servers) ->
+            steps.add(
+                new WriteStep.SendInfoCommands(
+                    context.names().self(),
+                    servers,
+                    List.of(new AdminCommand.CorrectMinClusterSize(value)))));
+    return PolicyResult.of(steps);
+  }
+
+  /**
+   * Updates the entries from which a starting server takes the value, and leaves the rest of each
+   * ConfigMap as it is. While the spec is applied, {@link ConfigMapPolicy} writes the same entries.
+   */
+  public static PolicyResult configMaps(ReconcileContext context) {
+    if (context.specUnverified() || !context.names().defaults().protectsStoredRecords()) {
+      return new PolicyResult.InSync();
+    }
+    MembershipFiles files = new MembershipFiles(context);
+    List<WriteStep> steps = new ArrayList<>();
+    for (RackStatefulSet set : context.topology().statefulSets()) {
+      context
+          .owned(context.names().configMap(set.id()))
+          .filter(_ -> CopiedRack.of(context.observed(), set.id()).isEmpty())
+          .flatMap(configMap -> update(context, configMap, set.id(), files.of(set.id())))
+          .ifPresent(steps::add);
+    }
+    return PolicyResult.of(steps);
+  }
+
+  private static Optional<WriteStep> update(
+      ReconcileContext context, ObservedObject configMap, int rack, JsonObject entries) {
+    JsonObject data = configMap.body().map("data");
+    JsonObject present = MembershipFiles.in(data);
+    boolean hasMinimum =
+        entries.has(StartupFiles.MIN_CLUSTER_SIZE) || present.has(StartupFiles.MIN_CLUSTER_SIZE);
+    if (!hasMinimum || present.equals(entries)) {
+      return Optional.empty();
+    }
+    for (String key : MembershipFiles.KEYS) {
+      data = data.without(key);
+    }
+    Manifest manifest =
+        Manifest.owned(
+            context.resource(),
+            configMap.ref(),
+            context.names().rackLabels(rack),
+            configMap.body().map("metadata").map("annotations").without(Manifest.DIGEST),
+            JsonObject.of("data", data.overlaidBy(entries)));
+    return Optional.of(
+        new WriteStep.Apply(
+            manifest, Optional.of(configMap.uid()), Optional.of(configMap.version())));
+  }
+}

@@ -1,0 +1,127 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.disruption.facts.RequiredMembers;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedMembership;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Explains why servers refuse clients, or pods do not start, because of the minimum cluster size.
+ */
+final class IncompleteClusterProblem {
+  /** Servers that reach each other form a cluster within a few seconds (server 8.1.2). */
+  private static final Duration TIME_TO_JOIN = Duration.ofSeconds(30);
+
+  private IncompleteClusterProblem() {}
+
+  /**
+   * Returns the problem, unless the cluster serves, or would not serve without a minimum either.
+   */
+  static Optional<Problem> of(StatusInput input) {
+    ObservedCluster observed = input.inEffect();
+    List<AerospikeNodeInfo> nodes =
+        observed.pods().stream()
+            .flatMap(pod -> observed.node(pod.name()).known().stream())
+            .toList();
+    // A resume reports the pods that it waits for by itself.
+    if (input.operatorState().hibernation().isPresent()
+        || !nodes.stream().allMatch(node -> node.membership().member().is(false))) {
+      return Optional.empty();
+    }
+    SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
+    MinClusterSize minimum = MinClusterSize.of(context);
+    if (minimum.equals(MinClusterSize.NONE)
+        || (minimum.required().isEmpty() && context.neverFormed())) {
+      return Optional.empty();
+    }
+    RequiredMembers required =
+        minimum
+            .required()
+            .orElseGet(() -> new RequiredMembers(context.topology().pods(), minimum.size()));
+    if (required.arePresent(observed)) {
+      return nodes.stream().allMatch(IncompleteClusterProblem::hasGivenUp)
+          ? Optional.of(
+              problem(
+                  observed,
+                  "The servers refuse clients, because %d of them must form a cluster. Enough servers run, but they have not joined each other"
+                      .formatted(minimum.size()),
+                  "check the network and DNS between the pods"))
+          : Optional.empty();
+    }
+    // A ready server that does not respond to the operator may still serve clients.
+    if (nodes.isEmpty()
+        && (!observed.servers().isEmpty() || heldBack(observed, required).isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        problem(
+            observed,
+            waitingFor(observed, minimum, required),
+            "bring the missing pods back. Only if a volume is permanently lost, give up its records by deleting its PVC and its pod"));
+  }
+
+  private static boolean hasGivenUp(AerospikeNodeInfo node) {
+    return node.membership().key().is(ObservedMembership.NO_CLUSTER)
+        && node.host().uptime().map(time -> time.compareTo(TIME_TO_JOIN) > 0).is(true);
+  }
+
+  /** Returns the pods that wait in their init container for the required members. */
+  private static List<String> heldBack(ObservedCluster observed, RequiredMembers required) {
+    return observed.pods().stream()
+        .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.awaitsNode())
+        .map(ObservedPod::name)
+        .filter(pod -> !required.pods().contains(pod))
+        .toList();
+  }
+
+  private static String waitingFor(
+      ObservedCluster observed, MinClusterSize minimum, RequiredMembers required) {
+    List<String> absent = required.absent(observed);
+    int needed = required.count() - (required.pods().size() - absent.size());
+    List<String> heldBack = heldBack(observed, required);
+    return "The cluster refuses clients, because %s. It waits for %s%s%s"
+        .formatted(
+            minimum.required().isPresent()
+                ? "some stored records have no current copy on a running server"
+                : "the spec sets min-cluster-size to " + minimum.size(),
+            needed < absent.size() ? needed + " of these pods: " : "",
+            String.join(", ", absent),
+            heldBack.isEmpty()
+                ? ""
+                : ". Until then, the pods that lack current records do not start: "
+                    + String.join(", ", heldBack));
+  }
+
+  private static Problem problem(ObservedCluster observed, String message, String cure) {
+    ClusterKey key = observed.resource().key();
+    boolean isSetInRack =
+        observed.spec().racks().stream()
+            .anyMatch(
+                rack ->
+                    rack.aerospikeConfig()
+                        .at("service", ServerConfig.MIN_CLUSTER_SIZE)
+                        .isPresent());
+    return new Problem(Reason.CLUSTER_INCOMPLETE, message)
+        .withAction(
+            cure
+                + ". You can also resume service without the missing pods, within about a minute. Their records"
+                + " then read as absent or outdated, and an update of such a record loses data. To accept that, "
+                + (isSetInRack ? "remove min-cluster-size from spec.rackConfig.racks and " : "")
+                + "run: kubectl patch asc "
+                + key.name()
+                + " -n "
+                + key.namespace()
+                + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'");
+  }
+}
