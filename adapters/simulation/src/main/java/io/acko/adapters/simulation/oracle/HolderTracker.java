@@ -49,6 +49,9 @@ public final class HolderTracker implements Oracle, MeshListener {
   /** The earlier holders that the operator may still take for the current ones. */
   private final List<Holders> earlier = new ArrayList<>();
 
+  /** The servers that are cut off, and without which the others have restored all replicas. */
+  private final List<Server> leftBehind = new ArrayList<>();
+
   private Holders holders = Holders.NONE;
   private MinimumPolicy policy = MinimumPolicy.NONE;
   private Optional<Instant> unobservedChange = Optional.empty();
@@ -171,6 +174,7 @@ public final class HolderTracker implements Oracle, MeshListener {
     updatePolicy();
 
     List<Server> running = aerospike.mesh().running();
+    trackRejoins(running);
     List<Volume> present = volumesOf(running.stream().filter(one -> !one.isCutOff()).toList());
     complete =
         holders.areCoveredBy(present)
@@ -188,6 +192,18 @@ public final class HolderTracker implements Oracle, MeshListener {
       earlier.clear();
     }
     checks.forEach(Runnable::run);
+  }
+
+  /** A server that returns to a cluster that has recovered without it is a new member. */
+  private void trackRejoins(List<Server> running) {
+    if (leftBehind.removeIf(server -> !server.isCutOff())) {
+      markChange();
+    }
+    List<Server> cutOff =
+        running.stream().filter(one -> one.isCutOff() && !leftBehind.contains(one)).toList();
+    if (!cutOff.isEmpty() && isStable(running.stream().filter(one -> !one.isCutOff()).toList())) {
+      leftBehind.addAll(cutOff);
+    }
   }
 
   private void updatePolicy() {
