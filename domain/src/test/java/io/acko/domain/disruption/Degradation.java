@@ -109,6 +109,11 @@ record Degradation(String name, Consumer<TestCluster> change) {
     for (String pod : cluster.podNames()) {
       if (!pod.equals(subject)) {
         all.addAll(ofServer(pod, NEGATIVE_FOR_REMOVAL));
+        all.add(
+            new Degradation(
+                pod + " still has a high min-cluster-size",
+                changed ->
+                    answer(changed, pod, facts -> facts.set("service/min-cluster-size", "3"))));
       }
       all.add(unknown(pod, "namespace/test/data_used_bytes"));
       all.add(unknown(pod, "namespace/test/master_objects"));

@@ -130,7 +130,15 @@ class RestartWithoutOperatorTest {
     assertThat(cluster.env().aerospike().info(pod().key(), "service-clear-alt").orElseThrow())
         .startsWith(pod().pod().node() + ".example:3");
     assertThat(store().get(CONFIG_MAP).orElseThrow().body().map("data").entries())
-        .doesNotContainKeys(StartupFiles.MEMBERS, StartupFiles.REFILL_DUE);
+        .doesNotContainKey(StartupFiles.REFILL_DUE);
+    assertThat(
+            store()
+                .get(CONFIG_MAP)
+                .orElseThrow()
+                .body()
+                .text("data", StartupFiles.MEMBERS)
+                .orElseThrow())
+        .doesNotContain("original");
   }
 
   @Test
