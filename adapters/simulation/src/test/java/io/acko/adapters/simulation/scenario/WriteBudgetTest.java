@@ -10,8 +10,11 @@ import org.junit.jupiter.api.Test;
 
 /** Limits the API server writes for creating a cluster. */
 class WriteBudgetTest {
-  /** Usually 11 or 12; more if the servers join one by one, because each migration is reported. */
-  private static final int MAX_WRITES = 14;
+  /**
+   * Two of the writes publish the minimum cluster size: the ConfigMap and its event. The limit is
+   * reached if the servers join one by one, because each migration is reported.
+   */
+  private static final int MAX_WRITES = 16;
 
   @Test
   @Tag("full")
