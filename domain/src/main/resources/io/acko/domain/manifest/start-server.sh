@@ -40,7 +40,7 @@ if [ -r /configmap/aerospike.conf ]; then
     esac
   done < /configmap/aerospike.conf
   [ -e "$conf.used" ] || factors=()
-  current= required=
+  current='' required=''
   read -r current 2>/dev/null < /configmap/__MINIMUM_KEY__
   read -r required 2>/dev/null < /configmap/__REQUIRED_KEY__
   if [[ $current == [1-9] ]]; then
