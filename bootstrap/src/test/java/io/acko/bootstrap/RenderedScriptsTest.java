@@ -64,8 +64,7 @@ class RenderedScriptsTest {
           // These variables are meant to be empty.
           new Suppression("SC1007", "local line previous= cause= verbose="),
           new Suppression("SC1007", "silent= changed= migrating="),
-          new Suppression("SC1007", "value= request="),
-          new Suppression("SC1007", "active= clock="),
+
           // The inner shell expands its own arguments.
           new Suppression("SC2016", "timeout 2 bash -c"),
           // grep reads the error message, not file names.

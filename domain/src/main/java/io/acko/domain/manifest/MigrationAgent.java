@@ -12,12 +12,11 @@ import java.util.Map;
  * settings without the operator (ADR 0096). Its {@code $0} selects the task:
  *
  * <ul>
- *   <li>{@code agent} reads the server's request every second. It ends a hold when the cluster
- *       changes again or the deadline passes, and a higher speed when the migration ends or a write
- *       queue grows.
+ *   <li>{@code agent} reads the server's request every second. The header of the script describes
+ *       its states and the protocol.
  *   <li>{@code leave} is the {@code preStop} hook. If the pod has been told to, it runs {@code
  *       hold} for each other node. Otherwise it ends at once.
- *   <li>{@code hold HOST} and {@code slow-down HOST} send a request to another node.
+ *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another node.
  * </ul>
  */
 public final class MigrationAgent {
@@ -30,10 +29,15 @@ public final class MigrationAgent {
   /** The longest time that the hook waits for the other nodes to confirm a hold. */
   public static final Duration HOOK_TIMEOUT = Duration.ofSeconds(5);
 
+  /**
+   * The hook repeats a refused request after this time, which is longer than a step of the agent.
+   */
+  public static final Duration HOOK_RETRY = Duration.ofMillis(1_200);
+
   /** A hold ends after this time if no pod leaves. */
   public static final Duration DEPARTURE_TIMEOUT = Duration.ofMinutes(2);
 
-  /** The deadline of a hold in a pod that has been told none. */
+  /** How long after the departure a pod holds although it reads 0, which may be outdated. */
   public static final Duration UNCONFIRMED_HOLD = Duration.ofSeconds(30);
 
   /** A higher speed ends after this time, unless the operator requests it again. */
@@ -42,7 +46,7 @@ public final class MigrationAgent {
   static final String DIRECTORY = ObjectNames.MIGRATION_HOLD_DIRECTORY;
   static final String FILE = "seconds";
 
-  /** The values to restore. Each start of the server removes it. */
+  /** The agent's state and the values to restore. Each start of the server removes it. */
   static final String STATE_FILE = "/etc/aerospike/$POD_NAME.migrations";
 
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
@@ -56,7 +60,10 @@ public final class MigrationAgent {
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),
                   Map.entry("ANNOTATION_FILE", DIRECTORY + "/" + FILE),
                   Map.entry("CONFIG_MAP_KEY", StartupFiles.MIGRATION_HOLD),
-                  Map.entry("HOLD_VALUE", MigrationRequest.HOLD.value()),
+                  Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION),
+                  Map.entry("HOLD_BASE", MigrationRequest.HOLD_BASE),
+                  Map.entry("LAST_VALUE", MigrationRequest.LAST_VALUE),
+                  Map.entry("RETRY_SECONDS", HOOK_RETRY.toMillis() / 1_000.0),
                   Map.entry("RESTORE_VALUE", MigrationRequest.RESTORE.value()),
                   Map.entry("FASTEST_VALUE", MigrationRequest.FASTEST.value()),
                   Map.entry("HOOK_SECONDS", HOOK_TIMEOUT.toSeconds()),

@@ -19,7 +19,7 @@ final class RefillScript {
       ShellScript.load(RefillScript.class, "refill.sh")
           .render(
               Map.of(
-                  "INFO_FUNCTION", ServerProbes.remoteInfo().indent(2).stripTrailing(),
+                  "INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing(),
                   "DUE_KEY", StartupFiles.REFILL_DUE,
                   "TIMEOUT_SECONDS", StartupFiles.REFILL_TIMEOUT.toSeconds(),
                   "EMPTIED", ObservedRefill.EMPTIED,

@@ -24,12 +24,6 @@ public final class ServerProbes {
   private static final String SEEDS_FILE = "/configmap/aerospike.conf";
 
   /**
-   * Defines {@code info}, which sends a request and stores the response in {@code value}. It exits
-   * with 1 after a timeout, and with 2 if the server closes the connection.
-   */
-  private static final ShellScript INFO = ShellScript.load(ServerProbes.class, "info.sh");
-
-  /**
    * A server is hung if a request waits while none of its threads runs, waits for a CPU (state R)
    * or waits for a disk (D). Overload reaches all pods at once, and a restart does not cure it.
    *
@@ -68,8 +62,7 @@ public final class ServerProbes {
   public static final String VARIABLE = "ACKO_PROBE";
 
   /** The script of all probes. Its {@code $0} names the probe. */
-  public static final String SCRIPT =
-      LIVENESS + info("port=$1 read_timeout=$2", "127.0.0.1", "\"$read_timeout\"") + CHECKS;
+  public static final String SCRIPT = LIVENESS + ShellScript.INFO_FUNCTION + CHECKS;
 
   private static final int TIMEOUT_SECONDS = 5;
 
@@ -146,15 +139,5 @@ public final class ServerProbes {
 
   private static JsonObject timing(int periodSeconds, int failures, JsonObject tuning) {
     return probe(periodSeconds, TIMEOUT_SECONDS, failures).build().overlaidBy(tuning);
-  }
-
-  /** Returns a script that connects to {@code $2} at port {@code $1} and defines {@code info}. */
-  public static String remoteInfo() {
-    return info("port=$1", "$2", String.valueOf(TIMEOUT_SECONDS - 1));
-  }
-
-  private static String info(String readArguments, String host, String readTimeout) {
-    return INFO.render(
-        Map.of("READ_ARGUMENTS", readArguments, "HOST", host, "READ_TIMEOUT", readTimeout));
   }
 }

@@ -21,6 +21,9 @@ public final class ShellScript {
   /** A valid name in the shell, so that editors can parse the file. */
   private static final Pattern PLACEHOLDER = Pattern.compile("__([A-Z0-9]+(?:_[A-Z0-9]+)*)__");
 
+  /** Defines the bash function {@code info}, with which every script sends its info commands. */
+  public static final String INFO_FUNCTION = load(ShellScript.class, "info.sh").render();
+
   private final String name;
   private final String text;
 

@@ -40,16 +40,14 @@ public record AerospikeNodeInfo(
                 .orElse(new Reading.Known<>(0L)));
   }
 
-  /** Returns the request under which the migration settings are temporary, if there is one. */
+  /** Returns the request that the server has. A hold that is confirmed is no longer a request. */
   public Optional<MigrationRequest> migrationRequest() {
     return MigrationRequest.in(service.config());
   }
 
   /** Returns whether migrations are pending, and the pod's agent has stopped them. */
   public boolean holdsMigrations() {
-    return migrationRequest().equals(Optional.of(MigrationRequest.HOLD))
-        && service.config().has(RunningConfig.SERVICE, MigrationRequest.THREADS, "0")
-        && migrations.arePending();
+    return MigrationRequest.isHeld(service.config()) && migrations.arePending();
   }
 
   /** Returns whether one of its namespaces is known to be full. */

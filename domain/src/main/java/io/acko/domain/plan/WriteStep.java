@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A write to the API server or a command to Aerospike nodes, as part of a plan. */
 public sealed interface WriteStep {
@@ -273,7 +272,7 @@ public sealed interface WriteStep {
     @Override
     public boolean isBestEffort() {
       return commands.stream().anyMatch(AdminCommand.CorrectMinClusterSize.class::isInstance)
-          || Stream.of(MigrationRequest.values())
+          || MigrationRequest.ALL.stream()
               .anyMatch(
                   request -> request.raisesSpeed() && commands.equals(List.of(request.command())));
     }

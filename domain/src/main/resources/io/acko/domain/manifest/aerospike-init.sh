@@ -57,7 +57,8 @@ reaches_cluster() {
   if ((required == 0)); then return 0; fi
   reached=0
   for member in "${others[@]}"; do
-    if timeout 3 bash -c ": <>/dev/tcp/$member" 2>/dev/null && ((++reached >= required)); then
+    # shellcheck disable=SC2016 # as an argument, the name cannot be taken for a command
+    if timeout 3 bash -c ': <>"$0"' "/dev/tcp/$member" 2>/dev/null && ((++reached >= required)); then
       return 0
     fi
   done

@@ -1,14 +1,13 @@
 export LC_ALL=C
-__READ_ARGUMENTS__
+# info COMMAND: asks the server on descriptor 3, and stores its response in $value.
+# Returns 1 after $read_timeout seconds of silence, and 2 if the connection is closed.
+# Bash runs commands that it finds in arithmetic, so match digits before computing with a response.
 info() {
-  local length line status
-  printf -v length '\\x%02x' $((${#1} + 1))
-  printf "\2\1\0\0\0\0\0$length%s\n" "$1" >&3
+  local length line
+  printf -v length '\\x%02x' $(((${#1} + 1) / 256)) $(((${#1} + 1) % 256))
+  printf '\2\1\0\0\0\0%b%s\n' "$length" "$1" >&3 || return 2
   while true; do
-    IFS= read -r -t __READ_TIMEOUT__ line <&3 || { status=$?; break; }
-    [[ $line == *"$1"$'\t'* ]] && value=${line##*$'\t'} && return
+    IFS= read -r -t "$read_timeout" line <&3 || return $(($? > 128 ? 1 : 2))
+    [[ $line == *"$1"$'\t'* ]] && value=${line#*"$1"$'\t'} && return 0
   done
-  echo "no response to $1"
-  exit $((status > 128 ? 1 : 2))
-}
-exec 3<>"/dev/tcp/__HOST__/$port" || exit 1
+} 2>/dev/null

@@ -1,23 +1,31 @@
-joined=$3 conf=$4 self=$POD_NAME$5
+port=$1 read_timeout=$2 joined=$3 conf=$4 self=$POD_NAME$5
 fail() { echo "$1"; exit 1; }
+# require COMMAND: like info, but exits with its status if there is no response.
+require() {
+  info "$1" && return
+  local status=$?
+  echo "no response to $1"
+  exit "$status"
+}
+exec 3<>"/dev/tcp/127.0.0.1/$port" || exit 1
 gate=/readiness-gate/state
 gate_closed() { [[ -e $gate && $(<$gate) == closed ]]; }
 trap '' PIPE
 # The port opens after the data is loaded. A server that hangs then is left to the liveness probe.
 [[ $0 == startup ]] && trap 'exit 0' EXIT
-generation=$(info partition-generation 2>/dev/null; echo "$value")
+generation=$(require partition-generation 2>/dev/null; echo "$value")
 case $? in
   0) ;;
   2) # At its connection limit, the server still serves the clients that it has.
     [[ -e $joined ]] && ! gate_closed && exit 0
     { [[ $__ADMIN_PORT_VARIABLE__ ]] && exec 3<>"/dev/tcp/127.0.0.1/$__ADMIN_PORT_VARIABLE__"; } ||
       fail "the server closes new connections, probably at proto-fd-max"
-    info partition-generation
+    require partition-generation
     generation=$value ;;
   *) fail "$generation" ;;
 esac
 if [[ $0 == startup ]]; then
-  info statistics
+  require statistics
   [[ ";$value" =~ \;uptime=([0-9]+) ]] && ((BASH_REMATCH[1] < $6)) || exit 0
 fi
 trap - EXIT
@@ -25,10 +33,10 @@ trap - EXIT
 [[ $0 == preflight ]] && exit 0
 gate_closed && fail "the node is outside the majority cluster"
 [[ -e $joined ]] && exit 0
-info statistics
+require statistics
 [[ ";$value" =~ \;cluster_size=([0-9]+) ]] || fail "the cluster size is unknown"
 size=${BASH_REMATCH[1]}
-info "cluster-stable:size=$size;ignore-migrations=false"
+require "cluster-stable:size=$size;ignore-migrations=false"
 [[ $value =~ ^[0-9A-F]+$ ]] || fail "the first migration has not ended"
 peers=()
 while read -r name host _; do

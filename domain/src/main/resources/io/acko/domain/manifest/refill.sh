@@ -21,16 +21,17 @@ finish() {
   if [ "$*" = __EMPTIED__ ]; then say "emptied the storage"; else say "kept the storage: $*"; fi
   exit 0
 }
+__INFO_FUNCTION__
 # ask PORT HOST QUERY: prints the node's cluster size and key, and its response to QUERY.
 ask() {
-__INFO_FUNCTION__
-  info statistics
+  read_timeout=4
+  exec 3<>"/dev/tcp/$2/$1" && info statistics || exit 1
   [[ ";$value" =~ \;cluster_size=([0-9]+) ]] && echo -n "${BASH_REMATCH[1]} " || exit 1
   [[ ";$value" =~ \;cluster_key=([0-9A-F]+) ]] && echo -n "${BASH_REMATCH[1]} " || exit 1
-  info "$3"
+  info "$3" || exit 1
   echo "$value"
 }
-export -f ask
+export -f ask info
 # Sets paths to the existing files and devices of the namespaces in $1.
 select_paths() {
   paths=()

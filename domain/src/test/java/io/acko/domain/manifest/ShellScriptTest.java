@@ -7,30 +7,26 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShellScriptTest {
-  private static final ShellScript INFO = ShellScript.load(ServerProbes.class, "info.sh");
+  private static final ShellScript SCRAPE = ShellScript.load(ServerProbes.class, "scrape.sh");
 
   @Test
   void insertsValuesLiterally() {
-    String text =
-        INFO.render(
-            Map.of("READ_ARGUMENTS", "a=$1\\n", "HOST", "__READ_TIMEOUT__", "READ_TIMEOUT", 4));
+    String text = SCRAPE.render(Map.of("SCRAPED_FILE", "$1\\n__SCRAPED_FILE__"));
 
-    assertThat(text).contains("\na=$1\\n\n", "/dev/tcp/__READ_TIMEOUT__/", "read -r -t 4 line");
+    assertThat(text).contains("\n: > $1\\n__SCRAPED_FILE__\n");
   }
 
   @Test
   void rejectsAMissingValue() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> INFO.render(Map.of("HOST", "a")))
-        .withMessage(
-            "info.sh has the placeholders [HOST, READ_ARGUMENTS, READ_TIMEOUT], but got values for [HOST]");
+        .isThrownBy(() -> SCRAPE.render(Map.of("HOST", "a")))
+        .withMessage("scrape.sh has the placeholders [SCRAPED_FILE], but got values for [HOST]");
   }
 
   @Test
   void rejectsAnUnusedValue() {
-    Map<String, String> values =
-        Map.of("READ_ARGUMENTS", "", "HOST", "", "READ_TIMEOUT", "", "PORT", "");
+    Map<String, String> values = Map.of("SCRAPED_FILE", "", "PORT", "");
 
-    assertThatIllegalArgumentException().isThrownBy(() -> INFO.render(values));
+    assertThatIllegalArgumentException().isThrownBy(() -> SCRAPE.render(values));
   }
 }

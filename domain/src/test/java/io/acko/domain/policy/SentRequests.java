@@ -14,7 +14,7 @@ public final class SentRequests {
   public static Map<String, MigrationRequest> in(List<WriteStep> steps) {
     Map<String, MigrationRequest> sent = new TreeMap<>();
     for (WriteStep step : steps) {
-      for (MigrationRequest request : MigrationRequest.values()) {
+      for (MigrationRequest request : MigrationRequest.ALL) {
         if (step instanceof WriteStep.SendInfoCommands(_, var nodes, var commands)
             && commands.contains(request.command())) {
           nodes.forEach(node -> sent.put(node.pod(), request));

@@ -8,7 +8,6 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks the server settings that suit a dedicated machine, but not a container. */
@@ -74,10 +73,12 @@ final class ServerProcessRules {
           ValidationRule.error(
               "migrate-incoming-reserved",
               SERVICE + MigrationRequest.INCOMING,
-              "{} is reserved for the operator's requests to change the speed of migrations",
+              "{} is reserved for the operator's requests to hold or speed up migrations",
               "use a value below %d or above %d"
-                  .formatted(MigrationRequest.RESTORE.value(), MigrationRequest.FASTEST.value()),
-              service((_, limit) -> isReserved(limit), MigrationRequest.INCOMING)));
+                  .formatted(MigrationRequest.FIRST_VALUE, MigrationRequest.LAST_VALUE),
+              service(
+                  (_, limit) -> MigrationRequest.parse(limit.canonical()).isPresent(),
+                  MigrationRequest.INCOMING)));
 
   private ServerProcessRules() {}
 
@@ -103,10 +104,5 @@ final class ServerProcessRules {
             .filter(one -> AddressKind.of(one.text(), pod.hostNetwork()) == AddressKind.PER_POD)
             .filter(one -> !one.text().contains("MY_"))
             .isPresent();
-  }
-
-  private static boolean isReserved(ConfigValue limit) {
-    return IntStream.rangeClosed(MigrationRequest.RESTORE.value(), MigrationRequest.FASTEST.value())
-        .anyMatch(value -> limit.canonical().equals(String.valueOf(value)));
   }
 }

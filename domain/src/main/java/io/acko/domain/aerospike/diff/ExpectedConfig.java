@@ -60,7 +60,9 @@ public final class ExpectedConfig {
   public List<String> differences(RunningConfig running) {
     List<String> differences = new ArrayList<>();
     List<String> temporary =
-        MigrationRequest.in(running).isPresent() ? MigrationRequest.PARAMETERS : List.of();
+        MigrationRequest.in(running).isPresent() || MigrationRequest.isHeld(running)
+            ? MigrationRequest.PARAMETERS
+            : List.of();
     for (String section : running.sections().keySet()) {
       boolean isSet = section.indexOf('/') != section.lastIndexOf('/');
       for (Value expected : bySection.getOrDefault(section, isSet ? ofUnlistedSet : List.of())) {

@@ -2,26 +2,38 @@ package io.acko.domain.aerospike.info;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * Asks the agent in a pod to change the migration settings of its server for a while (ADR 0096).
  *
  * <p>A request is a reserved value of {@code migrate-max-num-incoming}, because the info port is
- * the only channel that the operator and the other pods share. The value stays until the agent has
- * restored all settings, so it also shows that they are temporary.
+ * the only channel that the operator and the other pods share. A request for speed stays until the
+ * agent has restored all settings. A request for a hold is replaced with 0 when the agent confirms
+ * it. The header of {@code migration-agent.sh} describes the protocol.
+ *
+ * @param value the value of {@link #INCOMING}
  */
-public enum MigrationRequest {
-  /** The server accepts no partition from then on, and the agent stops its sending threads. */
-  HOLD(0),
-  /** Ends a hold or a higher speed. */
-  RESTORE(161),
+public record MigrationRequest(int value) {
+  /** The lowest reserved value. */
+  public static final int FIRST_VALUE = 161;
+
+  /** A request for a hold is this value plus the size of the complete cluster. */
+  public static final int HOLD_BASE = 170;
+
+  /** The highest reserved value. A cluster of the Community Edition has at most eight nodes. */
+  public static final int LAST_VALUE = HOLD_BASE + 8;
+
+  /** Ends a higher speed, but not a hold. */
+  public static final MigrationRequest RESTORE = new MigrationRequest(FIRST_VALUE);
+
   /**
    * Three threads, without {@code migrate-sleep}. Each step above {@link #RESTORE} adds a thread.
    */
-  FASTER(163),
+  public static final MigrationRequest FASTER = new MigrationRequest(163);
+
   /** Eight threads, without {@code migrate-sleep}. */
-  FASTEST(168);
+  public static final MigrationRequest FASTEST = new MigrationRequest(168);
 
   public static final String INCOMING = "migrate-max-num-incoming";
   public static final String THREADS = "migrate-threads";
@@ -30,25 +42,54 @@ public enum MigrationRequest {
   /** The parameters that a request changes. */
   public static final List<String> PARAMETERS = List.of(INCOMING, THREADS, SLEEP);
 
-  private final int value;
+  /** One request for each reserved value. */
+  public static final List<MigrationRequest> ALL =
+      IntStream.rangeClosed(FIRST_VALUE, LAST_VALUE).mapToObj(MigrationRequest::new).toList();
 
-  MigrationRequest(int value) {
-    this.value = value;
+  /**
+   * Returns the request to hold migrations until the cluster is complete again.
+   *
+   * @param fullSize the nodes of the complete cluster; limited to the sizes that a cluster can have
+   */
+  public static MigrationRequest holdUntil(int fullSize) {
+    return new MigrationRequest(Math.clamp((long) HOLD_BASE + fullSize, HOLD_BASE + 1, LAST_VALUE));
   }
 
-  /** Returns the request that a server has; empty if it has none, or did not report it. */
+  /**
+   * Returns the request that a value of {@link #INCOMING} stands for; empty if it is not reserved.
+   */
+  public static Optional<MigrationRequest> of(int value) {
+    return value >= FIRST_VALUE && value <= LAST_VALUE
+        ? Optional.of(new MigrationRequest(value))
+        : Optional.empty();
+  }
+
+  /** Returns the same for the value as text. */
+  public static Optional<MigrationRequest> parse(String text) {
+    return ALL.stream().filter(one -> String.valueOf(one.value).equals(text)).findFirst();
+  }
+
+  /**
+   * Returns the request that a server has; empty if it has none, or did not report it. A confirmed
+   * hold is no longer a request; see {@link #isHeld}.
+   */
   public static Optional<MigrationRequest> in(RunningConfig config) {
-    String running = config.text(RunningConfig.SERVICE, INCOMING).orElse("");
-    return Stream.of(values()).filter(one -> String.valueOf(one.value).equals(running)).findFirst();
+    return config.text(RunningConfig.SERVICE, INCOMING).flatMap(MigrationRequest::parse);
   }
 
-  /** Returns the value of {@link #INCOMING}. */
-  public int value() {
-    return value;
+  /** Returns whether a server has the settings of a hold. An administrator can set them too. */
+  public static boolean isHeld(RunningConfig config) {
+    return config.has(RunningConfig.SERVICE, INCOMING, "0")
+        && config.has(RunningConfig.SERVICE, THREADS, "0");
+  }
+
+  /** Returns the cluster size that ends the requested hold; empty for any other request. */
+  public Optional<Integer> fullSize() {
+    return value > HOLD_BASE ? Optional.of(value - HOLD_BASE) : Optional.empty();
   }
 
   public boolean raisesSpeed() {
-    return value > RESTORE.value;
+    return value > RESTORE.value && value <= FASTEST.value;
   }
 
   public AdminCommand command() {

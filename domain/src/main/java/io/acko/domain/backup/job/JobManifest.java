@@ -40,7 +40,7 @@ public final class JobManifest {
 
   private static final String RUN = script("run.sh");
   private static final String STORE = RUN + script("rclone.sh");
-  private static final String INFO = RUN + script("info.sh");
+  private static final String INFO = RUN + ShellScript.INFO_FUNCTION + script("info.sh");
   private static final String ABSCTL = RUN + script("absctl.sh");
   private static final String READ_STORE =
       STORE

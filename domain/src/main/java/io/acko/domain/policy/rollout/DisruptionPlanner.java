@@ -21,6 +21,7 @@ import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,14 @@ public final class DisruptionPlanner {
     if (!MigrationHold.appliesTo(context.safety().with(Effect.of(restart, context.safety())))) {
       return List.of();
     }
-    return context.request(MigrationRequest.HOLD, (pod, _) -> !restart.pods().contains(pod));
+    // The size that the nodes report, because the hold must not wait for a member that is absent
+    // already.
+    return context.safety().nodes().stream()
+        .flatMap(node -> node.membership().size().known().stream())
+        .max(Comparator.naturalOrder())
+        .map(MigrationRequest::holdUntil)
+        .map(hold -> context.request(hold, (pod, _) -> !restart.pods().contains(pod)))
+        .orElse(List.of());
   }
 
   private static PolicyResult blocked(

@@ -62,11 +62,8 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
         .flatMap(pod -> context.observed().node(pod.name()).known().stream())
         .anyMatch(
             node ->
-                node.migrationRequest()
-                    .filter(
-                        request ->
-                            request != MigrationRequest.HOLD
-                                || !node.membership().size().is(members))
-                    .isPresent());
+                node.migrationRequest().isPresent()
+                    || (MigrationRequest.isHeld(node.service().config())
+                        && !node.membership().size().is(members)));
   }
 }

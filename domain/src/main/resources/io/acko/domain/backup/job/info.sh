@@ -3,12 +3,8 @@ IFS=, read -r -a nodes <<<"$NODES"
 
 request() (
   exec 3<>"/dev/tcp/${node%:*}/${node##*:}" || exit 1
-  printf -v length '\\x%02x' $(((${#1} + 1) / 256)) $(((${#1} + 1) % 256))
-  printf '\2\1\0\0\0\0%b%s\n' "$length" "$1" >&3
-  while IFS= read -r -t 10 line <&3; do
-    [[ $line == *"$1"$'\t'* ]] && echo "${line#*"$1"$'\t'}" && exit
-  done
-  exit 1
+  read_timeout=10
+  info "$1" && echo "$value"
 )
 
 # Prints the answer of $node to a command.

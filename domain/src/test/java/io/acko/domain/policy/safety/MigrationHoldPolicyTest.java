@@ -98,7 +98,12 @@ class MigrationHoldPolicyTest {
     assertThat(steps.getLast().removesPod()).isTrue();
     assertThat(steps).noneMatch(WriteStep::isBestEffort);
     assertThat(SentRequests.in(steps))
-        .isEqualTo(Map.of("demo-0-0", MigrationRequest.HOLD, "demo-0-1", MigrationRequest.HOLD));
+        .isEqualTo(
+            Map.of(
+                "demo-0-0",
+                MigrationRequest.holdUntil(3),
+                "demo-0-1",
+                MigrationRequest.holdUntil(3)));
   }
 
   @Test

@@ -1,70 +1,83 @@
 package io.acko.adapters.simulation.aerospike;
 
-import io.acko.adapters.simulation.aerospike.server.Mesh;
-import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.engine.SimulationEngine;
+import static io.acko.adapters.simulation.aerospike.AgentServer.LIMIT;
+import static io.acko.adapters.simulation.aerospike.AgentServer.THREADS;
+
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.manifest.MigrationAgent;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** One run of the task {@code leave} of {@link MigrationAgent}, in a pod that was told to hold. */
-final class PreStopHook {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final int RENEW = MigrationRequest.FASTEST.value();
+/** The model of one run of the task {@code leave} of {@link MigrationAgent}. */
+public final class PreStopHook {
+  /** The time between two calls of {@link #poll}. */
+  static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  private final SimulationEngine engine;
-  private final Mesh mesh;
-  private final Server leaving;
-  private final Instant deadline;
+  private final AgentServer leaving;
+  private final int request;
   private final List<Peer> unconfirmed = new ArrayList<>();
+  private Duration elapsed = Duration.ZERO;
 
-  private record Peer(Server server, int formerLimit) {}
-
-  PreStopHook(SimulationEngine engine, Mesh mesh, Server leaving) {
-    this.engine = engine;
-    this.mesh = mesh;
+  /**
+   * Creates the hook of a pod that is being deleted.
+   *
+   * @param maxHold the deadline that the pod reads: zero forbids holds, and empty means no deadline
+   */
+  public PreStopHook(AgentServer leaving, List<AgentServer> peers, Optional<Duration> maxHold) {
     this.leaving = leaving;
-    this.deadline = engine.now().plus(MigrationAgent.HOOK_TIMEOUT);
-  }
-
-  /** Asks the other nodes to hold migrations, and continues once they do or the time is up. */
-  void run(Runnable then) {
-    if (leaving.isStableMemberOf(leaving.clusterView().size()) && mesh.resolvesNames()) {
-      mesh.running().stream()
-          .filter(
-              other ->
-                  other != leaving
-                      && other.isOpen()
-                      && !other.isCutOff()
-                      && other.isPeerOf(leaving))
-          .forEach(other -> unconfirmed.add(new Peer(other, other.migrateMaxIncoming())));
+    this.request = MigrationRequest.holdUntil(leaving.statistics().size()).value();
+    if (maxHold.filter(Duration::isZero).isEmpty() && leaving.isStable()) {
+      peers.forEach(peer -> unconfirmed.add(new Peer(peer)));
     }
-    // An earlier hold may be about to end. The agent renews it when it corrects another request.
-    unconfirmed.stream()
-        .map(Peer::server)
-        .filter(Server::holdsMigrations)
-        .forEach(peer -> SimulatedMigrationAgent.send(mesh, peer, RENEW));
-    poll(then);
   }
 
-  private void poll(Runnable then) {
-    mesh.advance(engine.now().toEpochMilli());
-    unconfirmed.removeIf(peer -> !peer.server().isRunning() || peer.server().holdsMigrations());
-    if (unconfirmed.isEmpty() || !leaving.isRunning()) {
-      then.run();
-    } else if (engine.now().isBefore(deadline)) {
-      unconfirmed.stream()
-          .map(Peer::server)
-          .filter(peer -> peer.migrateThreads() > 0 || peer.migrateMaxIncoming() != RENEW)
-          .forEach(peer -> SimulatedMigrationAgent.send(mesh, peer, MigrationRequest.HOLD.value()));
-      engine.after(POLL_INTERVAL, () -> poll(then));
-    } else {
-      unconfirmed.forEach(
-          peer -> SimulatedMigrationAgent.send(mesh, peer.server(), peer.formerLimit()));
-      then.run();
+  /** Asks the other nodes to hold migrations. Returns true once they do, or the time is up. */
+  public boolean poll() {
+    if (!leaving.isRunning()) {
+      return true;
+    }
+    unconfirmed.removeIf(Peer::isDone);
+    if (elapsed.compareTo(MigrationAgent.HOOK_TIMEOUT) >= 0) {
+      unconfirmed.forEach(Peer::takeRequestBack);
+      return true;
+    }
+    unconfirmed.forEach(Peer::ask);
+    elapsed = elapsed.plus(POLL_INTERVAL);
+    return unconfirmed.isEmpty();
+  }
+
+  /** The task {@code hold} for one node. */
+  private final class Peer {
+    private final AgentServer server;
+    private boolean asked;
+    private Duration askAt = Duration.ZERO;
+    private int formerLimit;
+
+    Peer(AgentServer server) {
+      this.server = server;
+    }
+
+    boolean isDone() {
+      return !server.isRunning() || (asked && server.get(LIMIT) == 0 && server.get(THREADS) == 0);
+    }
+
+    void ask() {
+      if (asked && server.get(LIMIT) != request) {
+        asked = false;
+        askAt = elapsed.plus(MigrationAgent.HOOK_RETRY);
+      } else if (!asked && elapsed.compareTo(askAt) >= 0) {
+        asked = true;
+        formerLimit = server.get(LIMIT);
+        server.set(LIMIT, request);
+      }
+    }
+
+    void takeRequestBack() {
+      if (server.get(LIMIT) == request) {
+        server.set(LIMIT, formerLimit);
+      }
     }
   }
 }

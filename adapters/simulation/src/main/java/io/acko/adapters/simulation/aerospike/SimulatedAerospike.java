@@ -30,6 +30,8 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -53,6 +55,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final Mesh mesh;
   private final ProjectedFiles files;
   private final TreeMap<String, Running> running = new TreeMap<>();
+  private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
@@ -60,6 +63,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** A running server and its info handler. */
   private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
+
+  /** The pod of a server with a migration agent. The server can outlive it. */
+  private record AgentPod(Server server, StoredObject pod) {}
 
   /** Creates a simulation with few partitions, for speed. */
   public SimulatedAerospike(SimulationEngine engine, ObjectStore store) {
@@ -258,9 +264,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       running.put(pod.uid().text(), new Running(pod.key(), server, handler));
       if (new ServerPodSpec(store, pod).hasMigrationAgent()) {
-        server.onReconfigured(
-            new SimulatedMigrationAgent(mesh, server, time -> files.migrationHold(pod, time))
-                ::wake);
+        agentPods.removeIf(one -> !one.server().isRunning());
+        agentPods.add(new AgentPod(server, pod));
+        MeshAgentServer own = new MeshAgentServer(mesh, server);
+        own.run(new SimulatedMigrationAgent(own, () -> maxHold(server)));
       }
     }
   }
@@ -269,13 +276,33 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     Runnable sigterm =
         () -> engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
     Running process = running.get(pod.uid().text());
-    if (process != null
-        && new ServerPodSpec(store, pod).hasMigrationAgent()
-        && files.migrationHold(pod, engine.now()).isPositive()) {
-      new PreStopHook(engine, mesh(), process.server()).run(sigterm);
+    if (process != null && new ServerPodSpec(store, pod).hasMigrationAgent()) {
+      MeshAgentServer leaving = new MeshAgentServer(mesh(), process.server());
+      runHook(
+          new PreStopHook(leaving, leaving.peers(), files.migrationHold(pod, engine.now())),
+          sigterm);
     } else {
       sigterm.run();
     }
+  }
+
+  private void runHook(PreStopHook hook, Runnable then) {
+    mesh.advance(now());
+    if (hook.poll()) {
+      then.run();
+    } else {
+      engine.after(PreStopHook.POLL_INTERVAL, () -> runHook(hook, then));
+    }
+  }
+
+  /** Returns the deadline that a server's agent reads: zero for no hold, empty for no deadline. */
+  public Optional<Duration> maxHold(Server server) {
+    Instant time = Instant.ofEpochMilli(mesh.time().now());
+    return agentPods.stream()
+        .filter(one -> one.server() == server)
+        .findFirst()
+        .map(one -> files.migrationHold(one.pod(), time))
+        .orElse(Optional.of(Duration.ZERO));
   }
 
   /** Kills a pod's server without updating the pod. */

@@ -1,172 +1,183 @@
 package io.acko.adapters.simulation.aerospike;
 
-import io.acko.adapters.simulation.aerospike.conf.KeyValues;
-import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
-import io.acko.adapters.simulation.aerospike.server.Mesh;
-import io.acko.adapters.simulation.aerospike.server.Server;
+import static io.acko.adapters.simulation.aerospike.AgentServer.LIMIT;
+import static io.acko.adapters.simulation.aerospike.AgentServer.THREADS;
+
+import io.acko.adapters.simulation.aerospike.AgentServer.Setting;
+import io.acko.adapters.simulation.aerospike.AgentServer.Statistics;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.manifest.MigrationAgent;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Follows the rules of the task {@code agent} of {@link MigrationAgent}, but polls only while its
- * server has a request. The model has no write queue, so that never ends a higher speed.
+ * The model of the task {@code agent} of {@link MigrationAgent}, with the names that the script
+ * uses. {@code MigrationAgentTest} runs the same cases on both.
+ *
+ * <p>A step of the model cannot be interrupted, so it needs no state {@code restoring}. Its server
+ * has no write queue, so that never ends a higher speed.
  */
-final class SimulatedMigrationAgent {
-  private static final long POLL_MILLIS = 1_000;
-  private static final int HOLD = MigrationRequest.HOLD.value();
-  private static final int RESTORE = MigrationRequest.RESTORE.value();
-  private static final int NONE = -1;
+public final class SimulatedMigrationAgent {
+  private enum State {
+    IDLE,
+    FAST,
+    EXPECTING,
+    AWAY
+  }
 
-  private final Mesh mesh;
-  private final Server server;
-  private final Function<Instant, Duration> maxHold;
+  private record Change(Setting setting, int own, int temporary) {}
+
+  private final AgentServer server;
+  private final Supplier<Optional<Duration>> maxHold;
   private final List<Change> changes = new ArrayList<>();
+  private State state = State.IDLE;
+  private Statistics atStateBegin;
   private int ownLimit;
-  private int active = NONE;
-  private boolean scheduled;
-  private long sinceMillis;
-  private String expectedKey = "";
+  private int keptLimit;
   private int fullSize;
-  private boolean away;
 
-  private record Change(KeyValues context, String name, long own, long temporary) {}
-
-  SimulatedMigrationAgent(Mesh mesh, Server server, Function<Instant, Duration> maxHold) {
-    this.mesh = mesh;
+  /**
+   * Creates the agent of a server that has just started.
+   *
+   * @param maxHold reads the deadline of a hold: zero forbids holds, and empty means no deadline
+   */
+  public SimulatedMigrationAgent(AgentServer server, Supplier<Optional<Duration>> maxHold) {
     this.server = server;
     this.maxHold = maxHold;
-    this.ownLimit = server.migrateMaxIncoming();
+    this.atStateBegin = server.statistics();
+    this.ownLimit = server.get(LIMIT);
+    this.keptLimit = ownLimit;
   }
 
-  /** Sets the parameter that carries the requests. */
-  static void send(Mesh mesh, Server to, int value) {
-    to.settings().service().set(MigrationRequest.INCOMING, value);
-    mesh.settingChanged(to, MigrationRequest.INCOMING);
+  boolean isIdle() {
+    return state == State.IDLE;
   }
 
-  /** Schedules the next poll, at the time at which the script would make it. */
-  void wake() {
-    if (scheduled) {
-      return;
+  /** Does what the script does once a second. */
+  public void step() {
+    int limit = server.get(LIMIT);
+    if (limit != keptLimit) {
+      MigrationRequest.of(limit)
+          .filter(_ -> limit != ownLimit)
+          .ifPresentOrElse(this::answerRequest, () -> adoptLimit(limit));
     }
-    scheduled = true;
-    long now = mesh.time().now();
-    mesh.time().at(now + POLL_MILLIS - (now - server.started()) % POLL_MILLIS, this::poll);
-  }
-
-  private void poll() {
-    if (!server.isRunning()) {
-      return;
-    }
-    step(server.migrateMaxIncoming());
-    scheduled = false;
-    if (active != NONE) {
-      wake();
+    Statistics now = server.statistics();
+    if (state == State.EXPECTING && now.size() < fullSize) {
+      enter(State.AWAY);
+    } else if (hasEnded(now)) {
+      restoreSettings();
     }
   }
 
-  private void step(int request) {
-    boolean reserved =
-        request == HOLD || (request >= RESTORE && request <= MigrationRequest.FASTEST.value());
-    if (request == ownLimit || !reserved) {
-      ownLimit = request;
-      active = NONE;
-      undo();
-    } else if (request == RESTORE) {
-      finish();
-    } else if (active == HOLD) {
-      if (request != HOLD) {
-        sinceMillis = away ? sinceMillis : mesh.time().now();
-        send(mesh, server, HOLD);
-      }
-      watchHold();
-    } else if (active == request) {
-      watchSpeed();
-    } else if (request == HOLD && server.hasMigrationsLeft()) {
-      finish();
-    } else {
-      begin(request);
-    }
+  private boolean hasEnded(Statistics now) {
+    return switch (state) {
+      case IDLE -> false;
+      case FAST ->
+          !now.key().equals(atStateBegin.key())
+              || !now.migrates()
+              || hasLasted(MigrationAgent.MAX_SPEED_TIME);
+      case EXPECTING ->
+          now.size() > fullSize || now.migrates() || hasLasted(MigrationAgent.DEPARTURE_TIMEOUT);
+      case AWAY -> now.size() >= fullSize || isPastDeadline();
+    };
   }
 
-  private void begin(int request) {
-    undo();
-    change(
-        server.settings().service(),
-        MigrationRequest.THREADS,
-        request == HOLD ? 0 : request - RESTORE + 1);
-    if (request != HOLD) {
-      for (NodeNamespace data : server.namespaces()) {
-        change(
-            server.settings().namespace(data.namespace()).orElseThrow(), MigrationRequest.SLEEP, 0);
-      }
-    }
-    active = request;
-    sinceMillis = mesh.time().now();
-    expectedKey = server.clusterView().key();
-    fullSize = server.clusterView().size();
-    away = false;
-  }
-
-  private void watchHold() {
-    int size = server.clusterView().size();
-    if (!away && size == fullSize - 1) {
-      away = true;
-      sinceMillis = mesh.time().now();
-      expectedKey = "";
-    }
-    if (expectedKey.isEmpty() && server.hasMigrationsLeft()) {
-      expectedKey = server.clusterView().key();
-    }
-    boolean clusterChanged =
-        size != fullSize - (away ? 1 : 0) || (server.hasMigrationsLeft() && hasOtherKey());
-    if (clusterChanged || hasLasted(away ? deadline() : MigrationAgent.DEPARTURE_TIMEOUT)) {
-      finish();
-    }
-  }
-
-  private Duration deadline() {
-    Duration told = maxHold.apply(Instant.ofEpochMilli(mesh.time().now()));
-    return told.isZero() ? MigrationAgent.UNCONFIRMED_HOLD : told;
-  }
-
-  private void watchSpeed() {
-    if (hasOtherKey() || !server.hasMigrationsLeft() || hasLasted(MigrationAgent.MAX_SPEED_TIME)) {
-      finish();
-    }
-  }
-
-  private boolean hasOtherKey() {
-    return !server.clusterView().key().equals(expectedKey);
+  private boolean isPastDeadline() {
+    return maxHold
+        .get()
+        .filter(told -> hasLasted(told.isZero() ? MigrationAgent.UNCONFIRMED_HOLD : told))
+        .isPresent();
   }
 
   private boolean hasLasted(Duration time) {
-    return mesh.time().now() - sinceMillis >= time.toMillis();
+    return server.statistics().uptime().minus(atStateBegin.uptime()).compareTo(time) >= 0;
   }
 
-  private void finish() {
+  private void adoptLimit(int limit) {
+    ownLimit = limit;
+    keptLimit = limit;
+    if (state == State.FAST) {
+      restoreSettings();
+    }
+  }
+
+  private void answerRequest(MigrationRequest request) {
+    Optional<Integer> acceptedSize = request.fullSize().filter(this::acceptsHold);
+    if (acceptedSize.isPresent()) {
+      beginHold(acceptedSize.get());
+    } else if (request.raisesSpeed() && acceptsSpeed()) {
+      beginSpeed(request);
+    } else if (request.equals(MigrationRequest.RESTORE) && state == State.FAST) {
+      restoreSettings();
+    }
+    setKeptLimit();
+  }
+
+  private boolean acceptsHold(int size) {
+    Statistics now = server.statistics();
+    return (now.size() == size && !now.migrates()) || (now.size() < size && state != State.AWAY);
+  }
+
+  private void beginHold(int size) {
+    if (state == State.FAST) {
+      undo();
+    }
+    change(THREADS, 0);
+    keptLimit = 0;
+    fullSize = size;
+    enter(State.EXPECTING);
+  }
+
+  private boolean acceptsSpeed() {
+    return (state == State.IDLE || state == State.FAST) && ownLimit > 0 && server.get(THREADS) > 0;
+  }
+
+  private void beginSpeed(MigrationRequest request) {
+    change(THREADS, request.value() - MigrationRequest.RESTORE.value() + 1);
+    server.namespaces().forEach(name -> change(Setting.sleepOf(name), 0));
+    keptLimit = request.value();
+    enter(State.FAST);
+  }
+
+  private void restoreSettings() {
     undo();
-    send(mesh, server, ownLimit);
-    active = NONE;
+    keptLimit = ownLimit;
+    setKeptLimit();
+    enter(State.IDLE);
   }
 
-  private void change(KeyValues context, String name, int value) {
-    changes.add(new Change(context, name, context.number(name), value));
-    context.set(name, value);
-    mesh.settingChanged(server, name);
+  private void enter(State next) {
+    state = next;
+    atStateBegin = server.statistics();
+  }
+
+  private void setKeptLimit() {
+    if (server.get(LIMIT) != keptLimit) {
+      server.set(LIMIT, keptLimit);
+    }
+  }
+
+  private void change(Setting setting, int value) {
+    int now = server.get(setting);
+    int own =
+        changes.stream()
+            .filter(earlier -> earlier.setting().equals(setting) && earlier.temporary() == now)
+            .map(Change::own)
+            .findFirst()
+            .orElse(now);
+    changes.removeIf(earlier -> earlier.setting().equals(setting));
+    changes.add(new Change(setting, own, value));
+    server.set(setting, value);
   }
 
   /** A value that was changed again meanwhile stays. */
   private void undo() {
     for (Change change : changes) {
-      if (change.context().number(change.name()) == change.temporary()) {
-        change.context().set(change.name(), change.own());
-        mesh.settingChanged(server, change.name());
+      if (server.get(change.setting()) == change.temporary()) {
+        server.set(change.setting(), change.own());
       }
     }
     changes.clear();

@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -12,6 +11,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ public final class ProjectedFiles implements StoreChange.Listener {
   public static final Duration SYNC_PERIOD = Duration.ofMinutes(1);
 
   private static final Duration ANNOTATION_DELAY = Duration.ofSeconds(1);
+  private static final Pattern SECONDS = Pattern.compile("0|[1-9][0-9]{0,11}");
 
   private final SimulationEngine engine;
   private final Map<String, NavigableMap<Instant, JsonObject>> configMaps = new TreeMap<>();
@@ -50,13 +52,20 @@ public final class ProjectedFiles implements StoreChange.Listener {
     }
   }
 
-  /** Returns the deadline of a hold that the pod reads; zero for no hold. */
-  public Duration migrationHold(StoredObject pod, Instant time) {
-    return valueAt(holdAnnotations.get(pod.uid().text()), time)
-        .orElse(Optional.empty())
-        .or(() -> configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time))
-        .map(ObservedPod::parseHold)
-        .orElse(Duration.ZERO);
+  /** Returns the deadline of a hold that the pod reads: zero for no hold, empty for no deadline. */
+  public Optional<Duration> migrationHold(StoredObject pod, Instant time) {
+    return migrationHold(
+        valueAt(holdAnnotations.get(pod.uid().text()), time).orElse(Optional.empty()).orElse(""),
+        () -> configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time));
+  }
+
+  /** Returns the same from the two files, as the script does. Only a number sets a deadline. */
+  public static Optional<Duration> migrationHold(
+      String annotation, Supplier<Optional<String>> configMapEntry) {
+    String text = annotation.isEmpty() ? configMapEntry.get().orElse("0") : annotation;
+    return SECONDS.matcher(text).matches()
+        ? Optional.of(Duration.ofSeconds(Long.parseLong(text)))
+        : Optional.empty();
   }
 
   /** Returns an entry as it was at the pod's last sync, even if it has been removed since. */

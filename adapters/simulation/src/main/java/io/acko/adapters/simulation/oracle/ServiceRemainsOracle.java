@@ -10,7 +10,7 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
  *
  * <p>Only a cluster that is full already may give up its service to get room. The run must
  * therefore start below all limits, and have no faults and no consent to a loss. The copying after
- * a hold that reached its deadline or met a second failure may stop writes, but not evict.
+ * a hold that reached the deadline in the spec may stop writes, but not evict.
  */
 public final class ServiceRemainsOracle implements Oracle, MeshListener {
   private final Mesh mesh;

@@ -3,128 +3,147 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.manifest.MigrationAgent;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Checks that a hold or a higher speed of migrations ends when its cause does, whatever the state
- * of the operator, and that a user's speed is not raised. {@link RuntimeConfigOracle} checks the
- * values that are restored.
+ * of the operator. It also checks that a hold without a deadline lasts until the cluster is
+ * complete, and that a user's speed is not raised. {@link RuntimeConfigOracle} checks the values
+ * that are restored.
  */
 public final class TemporarySettingsOracle implements Oracle, MeshListener {
-  /** A request that has no cause in more consecutive checks is a violation. */
+  /** Settings that have no cause in more consecutive checks are a violation. */
   private static final int TOLERATED_CHECKS = 4;
 
-  private static final long CHECK_MILLIS = 1_000;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final Mesh mesh;
+  private final Function<Server, Optional<Duration>> maxHold;
   private final OracleViolations violations;
-  private final List<Request> requests = new ArrayList<>();
-  private Duration longestDeadline = MigrationAgent.UNCONFIRMED_HOLD;
-  private boolean holdCutShort;
+  private final List<Period> periods = new ArrayList<>();
+  private boolean deadlineReached;
 
-  /** The time during which a server has a reserved value. */
-  private static final class Request {
+  private enum Hold {
+    NONE,
+    EXPECTING,
+    AWAY
+  }
+
+  /** The time during which a server has a request or holds migrations. */
+  private static final class Period {
     private final Server server;
     private final int ownThreads;
-    private long sinceMillis;
+    private Optional<Integer> requestedSize = Optional.empty();
+    private Hold hold = Hold.NONE;
     private int fullSize;
-    private boolean held;
+    private long sinceMillis;
     private int checksWithoutCause;
 
-    Request(Server server, long nowMillis) {
+    Period(Server server, long nowMillis) {
       this.server = server;
       this.ownThreads = server.migrateThreads();
       this.sinceMillis = nowMillis;
-      this.fullSize = server.clusterView().size();
+    }
+
+    boolean holdsForAbsentPod() {
+      return hold != Hold.NONE && server.clusterView().size() < fullSize;
     }
   }
 
-  public TemporarySettingsOracle(Mesh mesh, OracleViolations violations) {
+  /**
+   * Creates the oracle.
+   *
+   * @param maxHold the deadline that a server's pod reads now; empty if it has none
+   */
+  public TemporarySettingsOracle(
+      Mesh mesh, Function<Server, Optional<Duration>> maxHold, OracleViolations violations) {
     this.mesh = mesh;
+    this.maxHold = maxHold;
     this.violations = violations;
   }
 
-  /** Returns whether a hold has ended at its deadline or with a second failure. */
+  /** Returns whether a hold has ended at a deadline that the spec sets. */
   boolean wasHoldCutShort() {
-    return holdCutShort;
-  }
-
-  @Override
-  public void changed(StoreChange change) {
-    Optional<String> seconds =
-        change.isOf(ObjectKind.CONFIG_MAP.kind())
-            ? change.after().body().text("data", StartupFiles.MIGRATION_HOLD)
-            : change.after().annotation(ObjectNames.MIGRATION_HOLD);
-    if (seconds.isPresent()) {
-      longestDeadline =
-          Collections.max(List.of(longestDeadline, ObservedPod.parseHold(seconds.get())));
-    }
-  }
-
-  @Override
-  public void failed(Server server) {
-    holdCutShort |= requests.stream().anyMatch(request -> request.held);
+    return deadlineReached;
   }
 
   @Override
   public void reconfigured(Server server, String parameter) {
-    boolean temporary =
-        Stream.of(MigrationRequest.values())
-            .anyMatch(one -> one.value() == server.migrateMaxIncoming());
-    Request request =
-        requests.stream().filter(one -> one.server == server).findFirst().orElse(null);
-    if (request == null) {
-      if (temporary) {
-        requests.add(new Request(server, mesh.time().now()));
-        check(requests.getLast());
-      }
-    } else if (!temporary) {
-      holdCutShort |=
-          request.held
-              && (server.clusterView().size() < request.fullSize - 1
-                  || (isOnePodAway(request) && isPastDeadline(server)));
-      requests.remove(request);
-    } else if (parameter.equals(MigrationRequest.THREADS)) {
-      threadsChanged(request);
-    } else if (server.migrateMaxIncoming() != MigrationRequest.HOLD.value()) {
-      // Another request renews a hold that still waits for its pod to leave.
-      request.sinceMillis = mesh.time().now();
-    }
-  }
-
-  private void threadsChanged(Request request) {
-    Server server = request.server;
-    request.sinceMillis = mesh.time().now();
-    if (server.holdsMigrations()) {
-      request.held = true;
-      request.fullSize = server.clusterView().size();
-    } else if (server.migrateMaxIncoming() > 0
-        && request.ownThreads != 1
-        && server.migrateThreads() > request.ownThreads) {
-      violations.report(this, "the user's migrate-threads was raised on node " + server);
-    }
-  }
-
-  private void check(Request request) {
-    Server server = request.server;
-    if (!server.isRunning() || !requests.contains(request)) {
-      requests.remove(request);
+    Optional<MigrationRequest> request = MigrationRequest.of(server.migrateMaxIncoming());
+    Period period =
+        periods.stream()
+            .filter(one -> one.server == server)
+            .findFirst()
+            .or(() -> request.map(_ -> begin(server)))
+            .orElse(null);
+    if (period == null) {
       return;
     }
-    request.checksWithoutCause = hasCause(request) ? 0 : request.checksWithoutCause + 1;
-    if (request.checksWithoutCause > TOLERATED_CHECKS) {
+    period.requestedSize = request.flatMap(MigrationRequest::fullSize);
+    if (parameter.equals(MigrationRequest.THREADS)) {
+      threadsChanged(period);
+    }
+    if (request.isEmpty() && period.hold == Hold.NONE) {
+      periods.remove(period);
+    }
+  }
+
+  private Period begin(Server server) {
+    Period period = new Period(server, mesh.time().now());
+    periods.add(period);
+    check(period);
+    return period;
+  }
+
+  private void threadsChanged(Period period) {
+    Server server = period.server;
+    if (server.migrateThreads() == 0 && period.requestedSize.isPresent()) {
+      period.hold = Hold.EXPECTING;
+      period.fullSize = period.requestedSize.get();
+    } else if (period.hold != Hold.NONE) {
+      holdEnded(period);
+      period.hold = Hold.NONE;
+    } else if (period.ownThreads != 1 && server.migrateThreads() > period.ownThreads) {
+      violations.report(this, "the user's migrate-threads was raised on node " + server);
+    }
+    period.sinceMillis = mesh.time().now();
+  }
+
+  private void holdEnded(Period period) {
+    if (!period.holdsForAbsentPod()) {
+      return;
+    }
+    Optional<Duration> told = maxHold.apply(period.server);
+    if (told.isEmpty()) {
+      violations.report(
+          this,
+          "node %s ends an unlimited hold with %d of %d nodes"
+              .formatted(period.server, period.server.clusterView().size(), period.fullSize));
+      return;
+    }
+    // The agent can have seen the departure one check earlier.
+    deadlineReached |=
+        told.get().isPositive() && hasLasted(period, told.get().minus(CHECK_INTERVAL));
+  }
+
+  private void check(Period period) {
+    Server server = period.server;
+    if (!server.isRunning() || !periods.contains(period)) {
+      periods.remove(period);
+      return;
+    }
+    if (period.hold == Hold.EXPECTING && period.holdsForAbsentPod()) {
+      period.hold = Hold.AWAY;
+      period.sinceMillis = mesh.time().now();
+    }
+    period.checksWithoutCause = hasCause(period) ? 0 : period.checksWithoutCause + 1;
+    if (period.checksWithoutCause > TOLERATED_CHECKS) {
       violations.report(
           this,
           "node %s keeps %s=%d in a cluster of %d"
@@ -135,29 +154,32 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
                   server.clusterView().size()));
       return;
     }
-    mesh.time().at(mesh.time().now() + CHECK_MILLIS, () -> check(request));
+    mesh.time().at(mesh.time().now() + CHECK_INTERVAL.toMillis(), () -> check(period));
   }
 
-  private boolean hasCause(Request request) {
-    Server server = request.server;
-    long lastedMillis = mesh.time().now() - request.sinceMillis;
-    if (server.migrateMaxIncoming() != MigrationRequest.HOLD.value()) {
-      return server.migrateMaxIncoming() != MigrationRequest.RESTORE.value()
-          && server.hasMigrationsLeft()
-          && lastedMillis < MigrationAgent.MAX_SPEED_TIME.toMillis();
-    }
-    return isOnePodAway(request)
-        ? !isPastDeadline(server)
-        : !server.hasMigrationsLeft() && lastedMillis < MigrationAgent.DEPARTURE_TIMEOUT.toMillis();
+  private boolean hasCause(Period period) {
+    Server server = period.server;
+    return switch (period.hold) {
+      case NONE ->
+          MigrationRequest.of(server.migrateMaxIncoming())
+                  .filter(MigrationRequest::raisesSpeed)
+                  .isPresent()
+              && server.hasMigrationsLeft()
+              && !hasLasted(period, MigrationAgent.MAX_SPEED_TIME);
+      case EXPECTING ->
+          !server.hasMigrationsLeft() && !hasLasted(period, MigrationAgent.DEPARTURE_TIMEOUT);
+      case AWAY -> period.holdsForAbsentPod() && !isPastDeadline(period);
+    };
   }
 
-  private static boolean isOnePodAway(Request request) {
-    return request.server.clusterView().size() == request.fullSize - 1;
+  private boolean isPastDeadline(Period period) {
+    return maxHold
+        .apply(period.server)
+        .filter(told -> hasLasted(period, told.isZero() ? MigrationAgent.UNCONFIRMED_HOLD : told))
+        .isPresent();
   }
 
-  /** The agent can see the new size just before the rebalance. */
-  private boolean isPastDeadline(Server server) {
-    return mesh.time().now() + CHECK_MILLIS - server.clusterView().rebalancedAt()
-        >= longestDeadline.toMillis();
+  private boolean hasLasted(Period period, Duration time) {
+    return mesh.time().now() - period.sinceMillis >= time.toMillis();
   }
 }

@@ -85,7 +85,11 @@ public final class OracleSet {
     revert = new RevertOracle(violations);
     alarms = new NoFalseAlarmOracle(violations);
     writeBudget = new WriteBudgetOracle(store, violations);
-    temporarySettings = add(env, new TemporarySettingsOracle(env.aerospike().mesh(), violations));
+    temporarySettings =
+        add(
+            env,
+            new TemporarySettingsOracle(
+                env.aerospike().mesh(), env.aerospike()::maxHold, violations));
     exemptions = add(env, new ExemptionOracle(engine, violations));
     holders = add(env, new HolderTracker(engine, store, env.aerospike(), env.operator()));
     List<Oracle> oracles =

@@ -76,7 +76,7 @@ final class RunCoverage
 
   @Override
   public void reconfigured(Server server, String parameter) {
-    if (parameter.equals(MigrationRequest.THREADS) && server.holdsMigrations()) {
+    if (parameter.equals(MigrationRequest.INCOMING) && server.holdsMigrations()) {
       count("migration holds");
     }
   }

@@ -192,7 +192,7 @@ class MigrationHoldScenarioTest {
   @Tag("full")
   void holdEndsIfNoPodLeaves() {
     startFilledTo(55);
-    send(MigrationRequest.HOLD);
+    send(MigrationRequest.holdUntil(3));
     assertThat(servers()).allMatch(Server::holdsMigrations);
 
     cluster.advance(MigrationAgent.DEPARTURE_TIMEOUT);
@@ -205,7 +205,7 @@ class MigrationHoldScenarioTest {
   void podThatLeavesJustBeforeAnUnusedHoldEndsIsStillHeldFor() {
     startFilledTo(55);
     setSchedulable(false);
-    send(MigrationRequest.HOLD);
+    send(MigrationRequest.holdUntil(3));
     cluster.advance(MigrationAgent.DEPARTURE_TIMEOUT.minus(REACTION).minusMillis(500));
 
     drain();
@@ -269,7 +269,7 @@ class MigrationHoldScenarioTest {
     createPodsWithoutAgent();
     startFilledTo(30);
 
-    send(MigrationRequest.HOLD);
+    send(MigrationRequest.holdUntil(3));
     cluster.advance(DEADLINE);
   }
 
@@ -315,7 +315,7 @@ class MigrationHoldScenarioTest {
               @Override
               public void reconfigured(Server server, String parameter) {
                 if (parameter.equals(MigrationRequest.THREADS)) {
-                  holds += server.holdsMigrations() ? 1 : 0;
+                  holds += server.migrateThreads() == 0 ? 1 : 0;
                   mostThreads = Math.max(mostThreads, server.migrateThreads());
                 }
               }

@@ -1,0 +1,102 @@
+package io.acko.adapters.simulation.aerospike;
+
+import io.acko.adapters.simulation.aerospike.conf.KeyValues;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import java.time.Duration;
+import java.util.List;
+
+/** Connects the migration agent and its hook to a server of the mesh. */
+final class MeshAgentServer implements AgentServer {
+  private static final long POLL_MILLIS = 1_000;
+
+  private final Mesh mesh;
+  private final Server server;
+  private boolean scheduled;
+
+  MeshAgentServer(Mesh mesh, Server server) {
+    this.mesh = mesh;
+    this.server = server;
+  }
+
+  /** Runs the steps of an agent when the script would, but skips those with nothing to do. */
+  void run(SimulatedMigrationAgent agent) {
+    server.onReconfigured(() -> schedule(agent));
+  }
+
+  private void schedule(SimulatedMigrationAgent agent) {
+    if (scheduled) {
+      return;
+    }
+    scheduled = true;
+    long now = mesh.time().now();
+    mesh.time().at(now + POLL_MILLIS - (now - server.started()) % POLL_MILLIS, () -> poll(agent));
+  }
+
+  private void poll(SimulatedMigrationAgent agent) {
+    if (!server.isRunning()) {
+      return;
+    }
+    agent.step();
+    scheduled = false;
+    if (!agent.isIdle()) {
+      schedule(agent);
+    }
+  }
+
+  /** Returns the other servers that the pod can reach by their names. */
+  List<AgentServer> peers() {
+    if (!mesh.resolvesNames()) {
+      return List.of();
+    }
+    return mesh.running().stream()
+        .filter(
+            other ->
+                other != server && other.isOpen() && !other.isCutOff() && other.isPeerOf(server))
+        .<AgentServer>map(other -> new MeshAgentServer(mesh, other))
+        .toList();
+  }
+
+  @Override
+  public int get(Setting setting) {
+    return (int) context(setting).number(setting.name());
+  }
+
+  @Override
+  public void set(Setting setting, int value) {
+    context(setting).set(setting.name(), value);
+    mesh.settingChanged(server, setting.name());
+  }
+
+  private KeyValues context(Setting setting) {
+    return setting
+        .namespace()
+        .map(name -> server.settings().namespace(name).orElseThrow())
+        .orElseGet(() -> server.settings().service());
+  }
+
+  @Override
+  public List<String> namespaces() {
+    return server.namespaces().stream().map(NodeNamespace::namespace).toList();
+  }
+
+  @Override
+  public Statistics statistics() {
+    return new Statistics(
+        server.clusterView().size(),
+        server.clusterView().key(),
+        server.hasMigrationsLeft(),
+        Duration.ofMillis(mesh.time().now() - server.started()));
+  }
+
+  @Override
+  public boolean isStable() {
+    return server.isStableMemberOf(server.clusterView().size());
+  }
+
+  @Override
+  public boolean isRunning() {
+    return server.isRunning();
+  }
+}
