@@ -154,7 +154,7 @@ spec:
             min_over_time(acko_cluster_migrating_partitions[30m]) > 0
             and changes(acko_cluster_migrating_partitions[30m]) == 0
             and acko_cluster_migrating_partitions offset 30m
-            unless on (namespace, exported_namespace, name) acko_cluster_problem{reason="MigrationsHeld"}
+            unless on (namespace, exported_namespace, name) acko_cluster_problem{reason=~"MigrationsHeld|MigrationsHeldTooLong"}
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -172,7 +172,7 @@ spec:
             runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikeclusterfailed'
         - alert: AerospikeClusterDegraded
           expr: |-
-            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit|NoRoomForNodeLoss"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit|NoRoomForNodeLoss|MigrationsHeldTooLong"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -188,6 +188,14 @@ spec:
             summary: The loss of one node would stop writes
             description: 'The other nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} have no room for the records of a lost node. Run acko status for the action.'
             runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikenoroomfornodeloss'
+        - alert: AerospikeMigrationsHeldTooLong
+          expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="MigrationsHeldTooLong"}) == 1
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: A pod stays away, and its records lack a replica
+            description: 'The other nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} have no room for the records of an absent pod, so another failure can make records unavailable or lose them. Bring the pod back, or add a pod. Run acko status for the details.'
+            runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikemigrationsheldtoolong'
         - alert: AerospikeDataAtRisk
           expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="NodesLost"}) == 1
           for: 30m

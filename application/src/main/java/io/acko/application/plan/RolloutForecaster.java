@@ -2,6 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.LaterDisruption;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -113,7 +114,10 @@ public final class RolloutForecaster {
           waits.stream()
               .map(WaitReason::problem)
               .filter(
-                  wait -> wait.needsPerson() || wait.reason() == Reason.AWAITING_CANARY_APPROVAL);
+                  wait ->
+                      wait.needsPerson()
+                          || wait.reason() == Reason.AWAITING_CANARY_APPROVAL
+                          || wait.reason() == Reason.AWAITING_STABLE_CLUSTER);
       case ReconcileMode.Paused _ ->
           Stream.of(new Problem(Reason.PAUSED, "Nothing is applied until spec.paused is false"));
       case ReconcileMode.Deleting _ ->
@@ -166,8 +170,10 @@ public final class RolloutForecaster {
   }
 
   private List<ChangeRisk> possibleEvictions(ClusterSpec stored) {
-    return ClusterCapacity.evictingSooner(stored, context.spec(), context.observed().names())
-        .stream()
+    return TighterLimits.between(stored, context.spec(), context.observed().names()).stream()
+        .filter(Usage::evicts)
+        .map(Usage::namespace)
+        .distinct()
         .filter(name -> !isCache(name))
         .map(
             name ->

@@ -1,13 +1,8 @@
 package io.acko.domain.capacity;
 
-import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.RestoreSpec;
-import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The records of a cluster and the nodes that hold them. Each kind of change has one method.
@@ -24,10 +18,6 @@ import java.util.stream.Stream;
  * @param loads by namespace
  */
 public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSupport holds) {
-  /** Cautious rates of a cold start, for a network disk and one core. */
-  private static final double LOADED_BYTES_PER_SECOND = 50e6;
-
-  private static final double LOADED_RECORDS_PER_SECOND = 50e3;
 
   /**
    * Measures a cluster. A member that does not serve is taken to be like the others.
@@ -39,76 +29,9 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
     return new Measurement(observed, members, now).capacity();
   }
 
-  /**
-   * Returns the namespaces that one spec brings closer to an eviction than another, whatever they
-   * hold. This is all that can be said while no server reports its usage.
-   */
-  public static List<String> evictingSooner(
-      ClusterSpec earlierSpec, ClusterSpec after, ObjectNames names) {
-    List<ConfBlock> before = blocks(earlierSpec, names);
-    int size = earlierSpec.size();
-    List<Usage> earlier = before.stream().flatMap(block -> thresholds(block, size)).toList();
-    return blocks(after, names).stream()
-        .filter(block -> before.stream().anyMatch(old -> old.label().equals(block.label())))
-        .flatMap(block -> thresholds(block, size))
-        .filter(
-            usage ->
-                earlier.stream()
-                    .noneMatch(old -> old.hasSameSubjectAs(usage) && old.ratio() >= usage.ratio()))
-        .map(Usage::namespace)
-        .distinct()
-        .toList();
-  }
-
-  private static List<ConfBlock> blocks(ClusterSpec spec, ObjectNames names) {
-    return spec.racks().stream()
-        .flatMap(rack -> NamespaceLimits.blocks(spec, rack, names).values().stream())
-        .toList();
-  }
-
-  /** Returns the part of each eviction threshold that one record takes. */
-  private static Stream<Usage> thresholds(ConfBlock namespace, int size) {
-    String name = String.join("", namespace.label());
-    Load share =
-        Load.of(/* records= */ 1, /* dataBytes= */ 1)
-            .times(Math.min(ReplicationFactors.factorOf(namespace), size));
-    NodeStorage storage = NodeStorage.empty(NamespaceLimits.UNMEASURED.configuredBy(namespace));
-    NodeCapacity node =
-        new NodeCapacity(
-            "any",
-            new Reading.Unknown<>("not reported"),
-            Map.of(name, storage),
-            new NodeMemory(/* systemBytes= */ 0, /* otherBytes= */ 0, /* podLimitBytes= */ 0),
-            /* starts= */ true);
-    return new NodeForecast(node, Map.of(name, share)).usages().stream().filter(Usage::evicts);
-  }
-
   /** Returns the forecast without a change. */
   public Forecast forecast() {
     return Forecast.of(loads, layout, Forecast.Margin.INCLUDED);
-  }
-
-  /** Estimates the longest time that a server needs to load its records; zero for memory. */
-  public Duration coldStart() {
-    return Duration.ofSeconds(
-        (long)
-            Math.ceil(layout.nodes().stream().mapToDouble(this::coldStartSeconds).max().orElse(0)));
-  }
-
-  private double coldStartSeconds(NodeCapacity node) {
-    double seconds = 0;
-    for (Map.Entry<String, Load> namespace : loads.entrySet()) {
-      NodeStorage storage = node.namespaces().get(namespace.getKey());
-      if (storage != null && storage.limits().medium() != NamespaceLimits.Medium.MEMORY) {
-        // The server also reads the freed blocks, which in time are all the others.
-        seconds +=
-            (double) storage.limits().totalBytes() / LOADED_BYTES_PER_SECOND
-                + namespace.getValue().records()
-                    * layout.share(namespace.getKey())
-                    / LOADED_RECORDS_PER_SECOND;
-      }
-    }
-    return seconds;
   }
 
   /** Assesses the copying that restores the replicas. It starts at once, or when a hold ends. */
@@ -157,16 +80,6 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
         Assessment.Change.REPLICAS,
         "with the new replication factor",
         layout.withReplicas(factors));
-  }
-
-  /** Assesses new factors on the other nodes. They apply them without waiting for these pods. */
-  public Assessment withReplicasWhileAway(Map<String, Integer> factors, List<String> pods) {
-    Layout others = layout.without(pods);
-    return with(others)
-        .assess(
-            Assessment.Change.REPLICAS,
-            "with the new replication factor while " + names(pods) + " away",
-            others.withReplicas(factors));
   }
 
   /** Assesses other sizes or limits for these pods. */

@@ -143,12 +143,20 @@ final class Measurement {
   private double oneReplicaOf(String name, List<ObservedNamespace> nodes) {
     double withSilentNodes = Math.max(1, max(nodes, ObservedNamespace::clusterSize) / nodes.size());
     double records = sum(nodes, ObservedNamespace::masterObjects) * withSilentNodes;
-    if (servers.size() < members.size()) {
+    boolean isHeld = servers.stream().anyMatch(server -> server.info().holdsMigrations());
+    if (servers.size() < members.size() && !isHeld) {
       // An absent member may have the only copy of some records.
       records =
           Math.max(records, status(name).map(NamespaceStatus::records).orElse(0L).doubleValue());
     }
     double byMasters = records / Math.max(1, sum(nodes, ObservedNamespace::objects));
+    if (isHeld) {
+      // Only the records that clients write get a new replica during a hold. They may be the small
+      // ones, so their number says nothing about bytes. Assume that no record has got one yet.
+      double replicas =
+          Math.min(members.size(), max(nodes, ObservedNamespace::configuredReplicationFactor));
+      return Math.max(byMasters, members.size() / (replicas * nodes.size()));
+    }
     if (sum(nodes, one -> one.partitions().migrating()) > 0) {
       return byMasters;
     }

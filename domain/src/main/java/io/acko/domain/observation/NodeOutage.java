@@ -1,13 +1,16 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A pod that depends on a Kubernetes node that is not Ready: it is scheduled on that node, or it is
@@ -63,20 +66,32 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
         .withAction(action(observed));
   }
 
-  /** Returns whether as many pods have an outage as a namespace had replicas. */
-  private static boolean affectsAllReplicas(ObservedCluster observed) {
-    return observed.storedState().disruption().lastStable().stream()
-        .flatMap(stable -> stable.storage().replicas().values().stream())
-        .anyMatch(replicas -> replicas <= of(observed).size());
+  /**
+   * Returns whether every record of these pods has a replica on a node that has run without
+   * interruption since the cluster was last stable. That does not depend on migrations, which only
+   * add further replicas.
+   */
+  public static boolean othersHoldRecordsOf(ObservedCluster observed, List<String> pods) {
+    DisruptionState history = observed.storedState().disruption();
+    Set<String> left = new TreeSet<>(history.lostNodes().keySet());
+    left.addAll(pods);
+    of(observed).forEach(outage -> left.add(outage.pod().name()));
+    return history
+        .lastStable()
+        .filter(
+            stable ->
+                stable.storage().replicas().values().stream()
+                    .allMatch(replicas -> replicas > left.size()))
+        .isPresent();
   }
 
   private String action(ObservedCluster observed) {
     String namespace = observed.resource().key().namespace();
     if (!pvcs.isEmpty()) {
       String when =
-          affectsAllReplicas(observed)
-              ? "only to give up the records on it"
-              : "once the other Aerospike nodes hold all its records";
+          othersHoldRecordsOf(observed, List.of(pod.name()))
+              ? "if it cannot return"
+              : "only to give up the records on it";
       return "restore the node or, %s, run: kubectl delete -n %s pvc/%s pod/%s"
           .formatted(when, namespace, String.join(" pvc/", pvcs), pod.name());
     }

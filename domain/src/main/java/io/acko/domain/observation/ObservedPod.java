@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -161,11 +162,21 @@ public record ObservedPod(
             /* evicted= */ false);
   }
 
-  /** Parses the seconds of a migration hold. Like the pod, it takes other text for no hold. */
-  public static Duration parseHold(String seconds) {
-    return seconds.matches("[1-9][0-9]{0,11}")
-        ? Duration.ofSeconds(Long.parseLong(seconds))
+  /** Parses the annotation {@link ObjectNames#MIGRATION_HOLD}. Invalid text means no hold. */
+  public static Duration parseHold(String text) {
+    if (text.equals(StartupFiles.UNLIMITED_HOLD)) {
+      return MigrationSettings.NO_DEADLINE;
+    }
+    return text.matches("[1-9][0-9]{0,11}")
+        ? Duration.ofSeconds(Long.parseLong(text))
         : Duration.ZERO;
+  }
+
+  /** Returns the text that {@link #parseHold} reads. */
+  public static String holdText(Duration limit) {
+    return limit.equals(MigrationSettings.NO_DEADLINE)
+        ? StartupFiles.UNLIMITED_HOLD
+        : String.valueOf(limit.toSeconds());
   }
 
   /** Returns whether the pod restores temporary migration settings by itself. Older ones do not. */

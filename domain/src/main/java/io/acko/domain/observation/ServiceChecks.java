@@ -191,8 +191,21 @@ final class ServiceChecks {
       hold(Reason.OUT_OF_FREE_BLOCKS, none && (fails || noWriteSince), figure, remedy, HOLD);
     }
     if (faults.isEmpty()) {
-      hold(Reason.LAST_BLOCKS_IN_USE, none && !changesMembers, figure, remedy, HOLD);
+      // Migrations can use the last block for a moment, and they stall if no block becomes free.
+      hold(
+          Reason.LAST_BLOCKS_IN_USE,
+          none && (!changesMembers || hadNoFreeBlock()),
+          figure,
+          remedy,
+          HOLD);
     }
+  }
+
+  private boolean hadNoFreeBlock() {
+    return last.flatMap(earlier -> earlier.namespaces().known())
+        .map(all -> all.get(namespace))
+        .filter(earlier -> earlier.storage().hasAtMostWritableBlocks(0))
+        .isPresent();
   }
 
   private void sets(ObservedStorageUsage storage) {

@@ -60,8 +60,11 @@ public final class StartupFiles {
   /** How long that pod waits. It outlasts a restart or a failover of the operator. */
   public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The seconds of a migration hold, for a pod that has no annotation with them yet. */
+  /** The value of the annotation {@code acko.io/migration-hold}, for a pod that lacks it yet. */
   public static final String MIGRATION_HOLD = "migration-hold";
+
+  /** The value of {@link #MIGRATION_HOLD} for a hold without a deadline. */
+  public static final String UNLIMITED_HOLD = "unlimited";
 
   private StartupFiles() {}
 

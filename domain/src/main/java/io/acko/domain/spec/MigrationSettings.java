@@ -3,15 +3,17 @@ package io.acko.domain.spec;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
  * How the operator may change the servers' migration settings during planned changes.
  *
- * @param maxHold the deadline of a hold; zero forbids holds, and without one the operator estimates
- *     it
+ * @param maxHold the deadline of a hold; zero forbids holds, and by default a hold has none
  */
 public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
+  /** The limit of a hold that lasts until the pod is back, or until the copy would fit. */
+  public static final Duration NO_DEADLINE = ChronoUnit.FOREVER.getDuration();
 
   /** {@code spec.lifecycle.migrationSpeed}. */
   public enum Speed implements ApiEnum {
@@ -42,7 +44,12 @@ public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
         .filter(Duration::isPositive);
   }
 
+  /** Returns how long a hold may last: zero, the deadline of the spec, or {@link #NO_DEADLINE}. */
+  public Duration holdLimit() {
+    return maxHold.orElse(NO_DEADLINE);
+  }
+
   public boolean allowsHolds() {
-    return maxHold.filter(Duration::isZero).isEmpty();
+    return holdLimit().isPositive();
   }
 }

@@ -131,7 +131,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** Pod annotation: whether that init container may empty the storage. */
   public static final String REFILL_COMMAND = "acko.io/refill-command";
 
-  /** Pod annotation: for how many seconds migrations are held when a pod leaves; 0 for no hold. */
+  /**
+   * Pod annotation: how long migrations are held when a pod leaves: unlimited, a number of seconds,
+   * or 0 for no hold.
+   */
   public static final String MIGRATION_HOLD = "acko.io/migration-hold";
 
   /** The volume with that annotation. Only pods with the migration agent have it. */

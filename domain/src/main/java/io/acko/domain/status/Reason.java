@@ -430,6 +430,11 @@ public enum Reason implements ApiEnum {
       Category.OTHER,
       "more than one PDB selects a pod, so Kubernetes refuses its eviction and no drain can finish",
       "delete the other PDB, or change its selector, until only one selects the pods; keep the operator's PDB, because only it waits for migrations"),
+  MIGRATIONS_HELD_TOO_LONG(
+      "MigrationsHeldTooLong",
+      Category.OTHER,
+      "a pod has been away for more than 15 minutes, and the other nodes have no room to copy its records, so some records lack a replica",
+      "bring the pod back, or add a pod so that the copy fits"),
   DISRUPTION_OVERDUE(
       "DisruptionOverdue",
       Category.OTHER,
@@ -715,6 +720,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "a running pod is not restarted, because the operator could not find out whether its replacement would start",
       "wait, or correct the error that the message names; to restart the pod without this check, set spec.lifecycle.preflight to false"),
+  AWAITING_STABLE_CLUSTER(
+      "AwaitingStableCluster",
+      Category.WAITING,
+      "an edit lowers a size or a limit, or raises the replication factor, while a pod is away or partitions migrate",
+      "wait until the cluster is stable; to apply the rest of the spec now, revert that part of the edit"),
   USAGE_UNKNOWN(
       "UsageUnknown",
       Category.WAITING,
@@ -829,7 +839,7 @@ public enum Reason implements ApiEnum {
       "MigrationsHeld",
       Category.PLANNED,
       "the nodes do not copy the records of an absent pod, because they would not fit, so some records have one running copy",
-      "do not stop another pod; if this one needs longer, raise spec.lifecycle.maxMigrationHold"),
+      "wait for the pod, and do not stop another one"),
   TTL_WRITES_DISABLED(
       "TtlWritesDisabled",
       Category.SERVICE_NOTE,

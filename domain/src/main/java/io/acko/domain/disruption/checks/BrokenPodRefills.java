@@ -24,7 +24,7 @@ public final class BrokenPodRefills {
   /** Returns the plan for a repair that has passed the safety checks, if it empties its pod. */
   public static Optional<RefillPlan> plan(SafetyContext context) {
     return context.effect().stops() == Effect.Stops.STORED_COPY
-        ? Optional.of(new RefillPlan(emptied(context), !context.effect().endsStall()))
+        ? Optional.of(new RefillPlan(emptied(context), !context.effect().skipsMigrations()))
         : Optional.empty();
   }
 

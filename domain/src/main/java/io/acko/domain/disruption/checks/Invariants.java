@@ -107,7 +107,10 @@ final class Invariants {
     }
     require(REMOVED_PODS_GONE);
     if (!effect.endsStall()) {
-      require(OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS, STABLE);
+      require(OTHER_PODS_READY, REBALANCED);
+    }
+    if (!effect.skipsMigrations()) {
+      require(NO_MIGRATIONS, STABLE);
     }
     if (isByOperator() && !effect.replacesBrokenPod()) {
       require(NO_OTHER_DISRUPTION);

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.ForeignNodes;
+import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -141,7 +142,9 @@ final class MembershipChecks {
         context,
         node -> node.migrations().partitionsRemaining(),
         left -> left == 0,
-        "is still migrating partitions");
+        MigrationHold.isActive(context)
+            ? "holds migrations until the absent pod is back or a copy of its records fits"
+            : "is still migrating partitions");
   }
 
   static List<String> checkSameKey(SafetyContext context) {

@@ -120,7 +120,8 @@ public final class CapacityFacts {
    * own pods, and a new one with those whose records it will get.
    */
   public List<Assessment> ofLimits() {
-    ClusterCapacity replicated = cluster.with(cluster.layout().withReplicas(desiredFactors()));
+    ClusterCapacity present = forEdits();
+    ClusterCapacity replicated = present.with(present.layout().withReplicas(desiredFactors()));
     List<ObservedPod> all = context.observed().pods();
     List<Assessment> racks = new ArrayList<>();
     for (Rack rack : context.spec().racks()) {
@@ -143,11 +144,7 @@ public final class CapacityFacts {
    * node has a factor, the others must get it, or migrations stall.
    */
   public Assessment ofReplicas() {
-    List<String> away = context.members().stream().filter(pod -> !context.isServing(pod)).toList();
-    Assessment present =
-        away.isEmpty() || away.size() == context.members().size()
-            ? cluster.withReplicas(desiredFactors())
-            : cluster.withReplicasWhileAway(desiredFactors(), away);
+    Assessment present = forEdits().withReplicas(desiredFactors());
     if (!present.breaches().isEmpty()) {
       return present;
     }
@@ -177,6 +174,25 @@ public final class CapacityFacts {
         .flatMap(pod -> context.spec().rack(pod.rack()))
         .map(rack -> node.asSpecified(context.spec(), rack, context.observed().names()))
         .orElse(node);
+  }
+
+  /**
+   * Returns the cluster by which every edit of a limit or a factor is judged. Most such edits wait
+   * until it is stable. A revert or a repair does not wait, so it has to fit on the nodes that have
+   * not left, which may store a copy of the other nodes' records.
+   */
+  private ClusterCapacity forEdits() {
+    Set<String> left = context.operatorState().disruption().lostNodes().keySet();
+    List<String> away =
+        context.members().stream()
+            .filter(pod -> left.contains(pod) || !context.isServing(pod))
+            .toList();
+    if (away.isEmpty()
+        || away.size() == context.members().size()
+        || MigrationHold.isActive(context)) {
+      return cluster;
+    }
+    return cluster.whileAway(away).completed();
   }
 
   private Map<String, Integer> desiredFactors() {

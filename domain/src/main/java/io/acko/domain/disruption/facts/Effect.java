@@ -1,5 +1,7 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.status.DisruptionType;
 import java.util.List;
 
@@ -8,9 +10,11 @@ import java.util.List;
  * pods are stopped.
  *
  * @param pods the pods that stop while the others keep running; empty if all stop together
- * @param endsStall whether the migrations cannot finish without it: see {@link StalledMigrations}
+ * @param skipsMigrations whether it does not wait for migrations, because they cannot finish
+ *     without it (see {@link StalledMigrations}), or because the volume that it replaces is gone
+ *     already
  */
-public record Effect(List<String> pods, Stops stops, Returns returns, boolean endsStall) {
+public record Effect(List<String> pods, Stops stops, Returns returns, boolean skipsMigrations) {
   /** No pod stops. */
   public static final Effect NONE = new Effect(List.of(), Stops.MEMBER, Returns.WITH_VOLUMES);
 
@@ -40,7 +44,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
     NEVER
   }
 
-  /** Creates an effect that ends no stall. */
+  /** Creates an effect that waits for migrations. */
   public Effect(List<String> pods, Stops stops, Returns returns) {
     this(pods, stops, returns, false);
   }
@@ -57,12 +61,12 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
               StalledMigrations.endsWithRestartOf(cluster, pods));
       case DisruptionType.Repair repair
           when !repair.replacesLostPod() && RefillRequest.repairs(cluster, request.pod()) ->
-          new Effect(pods, Stops.STORED_COPY, Returns.AS_SPECIFIED, cannotCopy(cluster));
+          repair(request.pod(), Stops.STORED_COPY, cluster);
       case DisruptionType.Repair repair ->
-          new Effect(
-              pods,
+          repair(
+              request.pod(),
               repair.replacesLostPod() ? Stops.LOST_POD : replaced(request.pod(), cluster),
-              Returns.AS_SPECIFIED);
+              cluster);
       case DisruptionType.ScaleDown _ ->
           new Effect(pods, removed(request.pod(), cluster), Returns.NEVER);
       case DisruptionType.Hibernation _ ->
@@ -73,9 +77,33 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
     };
   }
 
-  /** The migrations of a node that holds them or is full end only when the missing pod is back. */
-  private static boolean cannotCopy(SafetyContext cluster) {
-    return cluster.nodes().stream().anyMatch(node -> node.holdsMigrations() || node.isFull());
+  /**
+   * A repair normally waits until the other nodes have copied the records of the broken pod, so
+   * that its storage is still there if one of them fails meanwhile. The wait has no purpose if that
+   * storage is gone, and it would never end if the nodes have no room for the copy.
+   */
+  private static Effect repair(String pod, Stops stops, SafetyContext cluster) {
+    boolean skipsMigrations =
+        stops != Stops.NOTHING
+            && AbsentMembers.of(cluster)
+                .filter(absent -> !absent.remaining().contains(pod))
+                .filter(absent -> isVolumeGone(pod, cluster) || absent.cannotBeCopied(cluster))
+                .isPresent();
+    return new Effect(List.of(pod), stops, Returns.AS_SPECIFIED, skipsMigrations);
+  }
+
+  private static boolean isVolumeGone(String pod, SafetyContext cluster) {
+    return cluster.hasLostVolume(pod)
+        || cluster
+            .pod(pod)
+            .flatMap(one -> NodeOutage.of(cluster.observed(), one))
+            .filter(outage -> outage.node().state() == KubernetesNodeHealth.State.DELETED)
+            .isPresent();
+  }
+
+  /** Returns whether a running member restarts in order to end stalled migrations. */
+  public boolean endsStall() {
+    return skipsMigrations && stops == Stops.MEMBER;
   }
 
   private static Stops replaced(String pod, SafetyContext cluster) {
@@ -110,7 +138,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean en
 
   /** Returns whether the cluster may need it to become stable. */
   public boolean repairs() {
-    return replacesBrokenPod() || endsStall;
+    return replacesBrokenPod() || endsStall();
   }
 
   /** Returns whether the other nodes have to take over records that they do not miss yet. */

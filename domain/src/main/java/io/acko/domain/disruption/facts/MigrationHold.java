@@ -2,23 +2,25 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.HoldSupport;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether the nodes hold migrations when a pod leaves, and for how long (ADR 0096).
+ * Decides whether the Aerospike nodes hold migrations while a pod is away (ADR 0096).
  *
- * <p>The pods are told beforehand, because an eviction does not pass through the operator.
+ * <p>Normally the other nodes copy the records of an absent pod. If the copy does not fit, it stops
+ * writes without restoring the second replica, so the nodes wait for the pod instead. The pods get
+ * this decision beforehand in an annotation, because a pod eviction does not pass through the
+ * operator. The operator ends a hold through the same annotation, once the copy would fit.
  */
 public final class MigrationHold {
-  /** For scheduling, pulling the image and attaching the volumes. */
-  private static final Duration POD_START = Duration.ofMinutes(5);
-
   /** The pods are told a little early, so that growing data does not close the PDB first. */
   private static final double GROWTH_TO_BEGIN = 1.02;
 
@@ -27,19 +29,20 @@ public final class MigrationHold {
 
   private MigrationHold() {}
 
-  /** Returns the deadline that the pods should have; zero for no hold. */
+  /**
+   * Returns how long the pods should hold migrations: zero for no hold, and otherwise {@link
+   * MigrationSettings#holdLimit}. While the usage is unknown or changes with a migration, the
+   * earlier decision stays.
+   */
   public static Duration desired(SafetyContext context) {
-    if (HoldSupport.of(context.observed(), context.members()) != HoldSupport.AVAILABLE) {
+    Optional<ClusterCapacity> settled = measureIfSettled(context);
+    if (settled.isPresent()) {
+      return desired(context.observed(), settled.get());
+    }
+    if (current(context.observed()).isZero() || (isActive(context) && mayEnd(context))) {
       return Duration.ZERO;
     }
-    Duration current = current(context.observed());
-    Optional<ClusterCapacity> measured = measure(context);
-    if (measured.isEmpty()) {
-      return current.isZero()
-          ? current
-          : context.spec().lifecycle().migrations().maxHold().orElse(current);
-    }
-    return desired(context.observed(), measured.get());
+    return context.spec().lifecycle().migrations().holdLimit();
   }
 
   /** Returns the same for a stable cluster with this capacity. */
@@ -47,46 +50,34 @@ public final class MigrationHold {
     if (cluster.holds() != HoldSupport.AVAILABLE) {
       return Duration.ZERO;
     }
-    ClusterCapacity grown =
-        cluster.grownBy(current(observed).isZero() ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP);
+    ClusterCapacity judged = withReserve(observed, cluster);
     boolean copyFits =
-        grown.layout().nodes().stream()
-            .allMatch(node -> grown.whileAway(List.of(node.pod())).breaches().isEmpty());
-    return copyFits ? Duration.ZERO : deadline(observed, cluster);
+        judged.layout().nodes().stream()
+            .allMatch(node -> judged.whileAway(List.of(node.pod())).breaches().isEmpty());
+    return copyFits ? Duration.ZERO : observed.spec().lifecycle().migrations().holdLimit();
   }
 
-  /** Returns the deadline that a hold would have. The estimate doubles, so it rarely changes. */
-  public static Duration deadline(ObservedCluster observed, ClusterCapacity cluster) {
-    Optional<Duration> specified = observed.spec().lifecycle().migrations().maxHold();
-    if (specified.isPresent()) {
-      return specified.get();
-    }
-    Duration needed = POD_START.plus(cluster.coldStart());
-    Duration estimate = POD_START;
-    while (estimate.compareTo(needed) < 0) {
-      estimate = estimate.multipliedBy(2);
-    }
-    Duration current = current(observed);
-    return cluster.coldStart().isPositive() && current.equals(estimate.multipliedBy(2))
-        ? current
-        : estimate;
-  }
-
-  /** Returns the deadline that the pods have; zero for no hold. */
+  /** Returns how long the running pods have been told to hold; zero for no hold. */
   public static Duration current(ObservedCluster observed) {
     return observed.pods().stream()
+        .filter(ObservedPod::isServerStarted)
         .flatMap(pod -> pod.migrationHold().stream())
         .max(Comparator.naturalOrder())
         .or(() -> observed.pods().stream().findFirst().map(pod -> inConfigMap(observed, pod)))
         .orElse(Duration.ZERO);
   }
 
-  /** Returns the deadline that a pod uses until it has the annotation. */
+  /** Returns the value that a pod uses until it has the annotation. */
   public static Duration inConfigMap(ObservedCluster observed, ObservedPod pod) {
     return observed
         .configMapEntry(pod.rack(), StartupFiles.MIGRATION_HOLD)
         .map(ObservedPod::parseHold)
         .orElse(Duration.ZERO);
+  }
+
+  /** Returns whether an Aerospike node reports that it holds migrations. */
+  public static boolean isActive(SafetyContext context) {
+    return context.nodes().stream().anyMatch(AerospikeNodeInfo::holdsMigrations);
   }
 
   /** Returns whether migrations are held when the target of a restart leaves. */
@@ -110,11 +101,56 @@ public final class MigrationHold {
         .toList();
   }
 
-  /** Evictions count even if the user accepts them. Usage during a migration is not typical. */
-  private static Optional<ClusterCapacity> measure(SafetyContext context) {
+  private static boolean mayEnd(SafetyContext context) {
+    Optional<AbsentMembers> absence = AbsentMembers.of(context);
+    if (absence.isEmpty()) {
+      return false;
+    }
+    List<String> absent = absence.get().pods();
+    if (absent.stream().allMatch(pod -> isCopyPlanned(context.operatorState(), pod))) {
+      return true;
+    }
+    return absence
+        .get()
+        .capacity(context)
+        .map(cluster -> withReserve(context.observed(), cluster).whileAway(absent))
+        .map(copy -> copy.breaches().isEmpty())
+        .is(true);
+  }
+
+  /**
+   * A scale-down and some refills wait for the copy, because the forecast has shown that it fits.
+   * The pod that leaves does not know that, so it may have begun a hold.
+   */
+  private static boolean isCopyPlanned(PersistedOperatorState state, String pod) {
+    return state.journal().scaleDown().filter(entry -> entry.pods().containsKey(pod)).isPresent()
+        || state
+            .disruption()
+            .refill()
+            .filter(refill -> refill.awaitsMigrations() && refill.pod().equals(pod))
+            .isPresent();
+  }
+
+  /**
+   * A hold also avoids a copy that only just fits, and record evictions that the user accepts. A
+   * user who removes pods has asked for that copy, so it is then judged as the scale-down is.
+   */
+  private static ClusterCapacity withReserve(ObservedCluster observed, ClusterCapacity cluster) {
+    if (observed.spec().size() < cluster.layout().nodes().size()) {
+      return cluster.acceptingEvictions(DataLossOverride.of(observed.resource())::covers);
+    }
+    return cluster.grownBy(current(observed).isZero() ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP);
+  }
+
+  /**
+   * The counter of migrations reads 0 for a moment after a pod has left (server 8.1.2), so a
+   * cluster that holds migrations never counts as settled.
+   */
+  private static Optional<ClusterCapacity> measureIfSettled(SafetyContext context) {
     int members = context.members().size();
     boolean settled =
-        context.nodes().size() == members
+        !isActive(context)
+            && context.nodes().size() == members
             && context.nodes().stream()
                 .allMatch(
                     node ->

@@ -222,7 +222,7 @@ public final class SuccessorCheck {
               .map(
                   pvc ->
                       pvc
-                          + ". Once the other Aerospike nodes hold all its records, delete the PVC and then the pod")
+                          + ". If another Aerospike node has a replica of each of its records, delete the PVC and then the pod")
               .or(() -> checksAll ? known.obstacle() : Optional.empty());
     };
   }

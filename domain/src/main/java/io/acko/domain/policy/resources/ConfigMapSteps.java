@@ -8,6 +8,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.plan.WriteStep;
@@ -53,7 +54,7 @@ final class ConfigMapSteps {
     JsonObject hold =
         deadline.isZero()
             ? JsonObject.EMPTY
-            : JsonObject.of(StartupFiles.MIGRATION_HOLD, String.valueOf(deadline.toSeconds()));
+            : JsonObject.of(StartupFiles.MIGRATION_HOLD, ObservedPod.holdText(deadline));
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {

@@ -16,7 +16,9 @@ import java.util.List;
 
 /**
  * Implements {@code spec.lifecycle.replaceLostPodsAfter}: force-deletes a pod whose Kubernetes node
- * is lost, so that its StatefulSet creates it on another node (ADR 0081).
+ * is lost, so that its StatefulSet creates it on another node (ADR 0081). It also replaces a pod
+ * whose local volume is gone, if {@code deleteLocalStorageOnRestart} allows that. Both follow the
+ * last accepted spec, so no wait or failure of a newer spec holds them up.
  *
  * <p>It does not wait while a safety check fails, because a wait would block the changes and
  * repairs that can make the check pass. The condition {@code DisruptionBlocked} reports the check.
@@ -28,6 +30,7 @@ public final class LostPodPolicy implements ReconcilePolicy {
         .filter(outage -> context.isSafe(LostPodChecks.request(outage)))
         .findFirst()
         .map(outage -> replace(context, outage))
+        .or(() -> PodRepair.replaceLostVolume(context))
         .orElseGet(PolicyResult.InSync::new);
   }
 

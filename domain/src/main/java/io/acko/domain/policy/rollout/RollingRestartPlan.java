@@ -91,21 +91,13 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
     return first(pod -> pod.server().isKnownToBeDown())
         .or(() -> first(pod -> !pod.server().isServing()))
         .or(() -> first(this::isIsolated))
-        .or(this::withLostVolume)
+        .or(() -> LostLocalPvcs.firstBlockedPod(observed))
         .or(
             () ->
                 first(
                     pod ->
                         OrderedPodCreation.blocksNewCluster(observed, safety.operatorState(), pod)))
         .or(() -> due.stream().filter(this::awaitsRefill).findFirst());
-  }
-
-  /**
-   * Finds a pod that cannot be scheduled because its local volume was lost with its Kubernetes
-   * node.
-   */
-  private Optional<ObservedPod> withLostVolume() {
-    return observed.pods().stream().filter(pod -> LostLocalPvcs.block(observed, pod)).findFirst();
   }
 
   private Optional<ObservedPod> first(Predicate<ObservedPod> test) {

@@ -3,13 +3,10 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.status.RestartReason;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +37,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     if (broken.isPresent()) {
-      return repair(context, rollout, broken.get());
+      return PodRepair.plan(context, rollout, broken.get());
     }
     return next.isEmpty() ? new PolicyResult.InSync() : restart(context, rollout, next);
   }
@@ -63,25 +60,5 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
         pods.stream()
             .map(pod -> DisruptionPlanner.restartStep(context, pod, reason.text()))
             .toList());
-  }
-
-  private static PolicyResult repair(
-      ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
-    RestartReason reason = rollout.reason(pod);
-    // A PDB protects ready pods. If all pods are down, or this is the only one, it would block the
-    // repair forever.
-    boolean guarded =
-        !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
-    String why = "the pod was already not ready and needed a restart: " + reason.text();
-    List<WriteStep> steps = new ArrayList<>(LostLocalPvcs.release(context.observed(), pod));
-    steps.add(
-        guarded
-            ? DisruptionPlanner.restartStep(context, pod, reason.text())
-            : WriteStep.Delete.of(pod, why));
-    return DisruptionPlanner.plan(
-        context,
-        DisruptionRequest.repair(pod.name(), reason),
-        "Replacement of " + pod.name(),
-        steps);
   }
 }

@@ -1,10 +1,13 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.policy.rollout.PodRepair;
+import io.acko.domain.policy.safety.RoomReduction;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Reason;
@@ -29,12 +32,10 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
     if (plan.isEmpty()) {
       return new PolicyResult.InSync();
     }
-    // A temporary value must be taken neither for the desired one nor for the one to roll back to.
-    if (plan.get().changesMigrationSpeed() && hasTemporarySettings(context)) {
-      return PolicyResult.waitFor(
-          Reason.APPLYING_DYNAMIC_CONFIG,
-          "The new migration settings wait until the pods have ended their temporary ones",
-          SetConfigSteps.SOON);
+    Optional<PolicyResult> wait = awaitAbsentPod(context, plan.get());
+    if (wait.isPresent()) {
+      // The absent pod may return only through a repair, which a later policy plans.
+      return PodRepair.isPossible(context) ? new PolicyResult.InSync() : wait.get();
     }
     DynamicConfigApplier applier = new DynamicConfigApplier(context, plan.get());
     return rollout
@@ -48,6 +49,26 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
         .orElseGet(applier::begin);
   }
 
+  private static Optional<PolicyResult> awaitAbsentPod(
+      ReconcileContext context, DynamicConfigPlan plan) {
+    // A temporary value must be taken neither for the desired one nor for the one to roll back to.
+    if (plan.changesMigrationSpeed() && hasTemporarySettings(context)) {
+      return Optional.of(
+          PolicyResult.waitFor(
+              Reason.APPLYING_DYNAMIC_CONFIG,
+              "The new migration settings wait until the pods have ended their temporary ones",
+              SetConfigSteps.SOON));
+    }
+    if (context.operatorState().disruption().lostNodes().isEmpty()) {
+      return Optional.empty();
+    }
+    // A pod may have left since the spec was accepted.
+    return context
+        .resource()
+        .appliedSpec()
+        .flatMap(applied -> RoomReduction.awaitStableCluster(context, applied));
+  }
+
   /** A rollout for a different configuration is rolled back before a new one starts. */
   private static boolean isSuperseded(
       Optional<DynamicConfigPlan> plan, DynamicConfigRollout rollout) {
@@ -57,6 +78,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   /** Without an absent pod, the values of a hold come from an earlier spec, and do not end. */
   private static boolean hasTemporarySettings(ReconcileContext context) {
     int members = context.safety().members().size();
+    boolean hasAbsentMember = AbsentMembers.of(context.safety()).isPresent();
     return context.observed().pods().stream()
         .filter(ObservedPod::hasMigrationAgent)
         .flatMap(pod -> context.observed().node(pod.name()).known().stream())
@@ -64,6 +86,6 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
             node ->
                 node.migrationRequest().isPresent()
                     || (MigrationRequest.isHeld(node.service().config())
-                        && !node.membership().size().is(members)));
+                        && (hasAbsentMember || !node.membership().size().is(members))));
   }
 }

@@ -1,7 +1,6 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.capacity.Assessment;
-import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.CapacityChecks;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Holds back a spec whose sizes or limits leave too little room for the records. This comes before
@@ -36,7 +36,9 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     return switch (CapacityFacts.of(context.safety())) {
-      case Reading.Known<CapacityFacts>(CapacityFacts facts) -> byForecast(context, facts);
+      case Reading.Known<CapacityFacts>(CapacityFacts facts) ->
+          RoomReduction.awaitStableCluster(context, inEffect(context))
+              .orElseGet(() -> byForecast(context, facts));
       case Reading.Unknown<CapacityFacts>(String why) -> withoutUsage(context, why);
     };
   }
@@ -71,10 +73,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
 
   /** A cluster that does not serve may need the spec, so only what cannot be undone waits. */
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
-    ClusterResource resource = context.resource();
-    List<String> names = new ArrayList<>(evictingSooner(context));
-    DataLossOverride consent = DataLossOverride.of(resource);
-    names.removeIf(consent::covers);
+    List<String> names = evictingSooner(context);
+    DataLossOverride consent = DataLossOverride.of(context.resource());
     if (names.isEmpty()) {
       return new PolicyResult.InSync();
     }
@@ -91,15 +91,24 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     if (applied.isEmpty()) {
       return List.of();
     }
-    ClusterSpec inEffect =
-        resource.status().lastValidSpec().map(ClusterSpec::read).orElse(applied.get());
     List<String> names =
-        new ArrayList<>(ClusterCapacity.evictingSooner(inEffect, context.spec(), context.names()));
-    // A revert may be what lets the servers start.
-    names.retainAll(ClusterCapacity.evictingSooner(applied.get(), context.spec(), context.names()));
+        RoomReduction.since(inEffect(context), context).stream()
+            .filter(Usage::evicts)
+            .map(Usage::namespace)
+            .distinct()
+            .collect(Collectors.toCollection(ArrayList::new));
     if (context.observed().startedServers().isEmpty() || resource.hasStoppedForHibernation()) {
       names.removeAll(NonPersistentNamespaces.namespaces(applied.get(), context.names()));
     }
     return names;
+  }
+
+  private static ClusterSpec inEffect(ReconcileContext context) {
+    return context
+        .resource()
+        .status()
+        .lastValidSpec()
+        .map(ClusterSpec::read)
+        .orElse(context.spec());
   }
 }

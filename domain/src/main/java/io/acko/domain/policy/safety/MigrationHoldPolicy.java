@@ -1,22 +1,20 @@
 package io.acko.domain.policy.safety;
 
 import io.acko.domain.aerospike.info.MigrationRequest;
-import io.acko.domain.disruption.checks.LostPodChecks;
-import io.acko.domain.disruption.facts.LostPods;
+import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.disruption.facts.MigrationHold;
-import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.status.PersistedOperatorState;
-import io.acko.domain.status.Refill;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Tells the pods whether to hold migrations when one of them leaves (ADR 0096). */
 public final class MigrationHoldPolicy implements ReconcilePolicy {
@@ -29,31 +27,32 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
           && pod.isServerStarted()
           && !has(context.observed(), pod, deadline)) {
         steps.add(
-            WriteStep.Annotate.of(
-                pod, ObjectNames.MIGRATION_HOLD, String.valueOf(deadline.toSeconds())));
+            WriteStep.Annotate.of(pod, ObjectNames.MIGRATION_HOLD, ObservedPod.holdText(deadline)));
       }
     }
-    steps.addAll(
-        context.request(
-            MigrationRequest.RESTORE,
-            (_, node) -> node.holdsMigrations() && awaitsCopy(context, node)));
+    if (deadline.equals(MigrationSettings.NO_DEADLINE)
+        && MigrationHold.isActive(context.safety())) {
+      AbsentMembers.of(context.safety()).ifPresent(absent -> steps.addAll(renew(context, absent)));
+    }
     return PolicyResult.of(steps);
   }
 
-  /** A pod that leaves does not know whether it will return, or only after the copying. */
-  private static boolean awaitsCopy(ReconcileContext context, AerospikeNodeInfo node) {
-    PersistedOperatorState state = context.operatorState();
-    List<String> members = context.safety().members();
-    boolean wasRemoved =
-        state.journal().scaleDown().isPresent() && node.membership().size().is(members.size());
-    boolean isDueForReplacement =
-        members.stream().anyMatch(context.safety()::hasLostVolume)
-            || LostPods.candidates(context.observed(), state).stream()
-                .flatMap(outage -> LostPodChecks.dueAt(context.observed(), state, outage).stream())
-                .anyMatch(due -> !due.isAfter(context.now()));
-    return wasRemoved
-        || isDueForReplacement
-        || state.disruption().refill().filter(Refill::awaitsMigrations).isPresent();
+  /**
+   * A server that restarts during a hold starts without it. It cannot exchange partitions with the
+   * nodes that hold, but two such servers would begin the copy. A deadline would start again with
+   * the request, so a hold that has one is not renewed.
+   */
+  private static List<WriteStep> renew(ReconcileContext context, AbsentMembers absent) {
+    if (absent.remaining().size() >= absent.formerSize()) {
+      return List.of();
+    }
+    Set<String> restarted = context.operatorState().disruption().lostNodes().keySet();
+    return context.request(
+        MigrationRequest.holdUntil(absent.formerSize()),
+        (pod, node) ->
+            restarted.contains(pod)
+                && !node.holdsMigrations()
+                && node.migrationRequest().isEmpty());
   }
 
   /** A pod's copy of the ConfigMap can be a minute old, so only the annotation proves a hold. */

@@ -1,25 +1,19 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.DataLossOverride;
-import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.RestartDowntime;
 import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Category;
-import io.acko.domain.status.ChangeProgress;
-import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Copies;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -50,43 +44,6 @@ final class DataProblems {
                     .map(pod -> problem.withAction(pod.action()))
                     .orElse(problem))
         .toList();
-  }
-
-  /** Reports a hold with its price, and with what its deadline would bring. */
-  static Optional<Problem> heldMigrations(StatusInput input, ClusterStatus next) {
-    ObservedCluster observed = input.observed();
-    Set<String> absent = input.operatorState().disruption().lostNodes().keySet();
-    Duration deadline = MigrationHold.current(observed);
-    // The records of a removed pod fit, and the same reconcile ends the hold that its hook began.
-    boolean isRemoval = input.operatorState().journal().scaleDown().isPresent();
-    if (absent.isEmpty()
-        || isRemoval
-        || deadline.isZero()
-        || observed.pods().stream()
-            .noneMatch(
-                pod ->
-                    observed.node(pod.name()).map(AerospikeNodeInfo::holdsMigrations).is(true))) {
-      return Optional.empty();
-    }
-    StringBuilder message =
-        new StringBuilder(
-            "Migrations are held while %s is away, because a copy of its records would not fit"
-                .formatted(String.join(", ", absent)));
-    next.copies()
-        .forEach(
-            (name, copies) -> {
-              if (copies instanceof Copies.Counted counted && counted.complete() == 1) {
-                message.append(
-                    ". Some records of namespace %s have one running copy%s"
-                        .formatted(
-                            name,
-                            counted.medium() == Copies.Medium.MEMORY ? ", only in memory" : ""));
-              }
-            });
-    message.append(
-        ". The hold ends %s after the pod has left, and the copying may then stop writes"
-            .formatted(ChangeProgress.text(deadline)));
-    return Optional.of(new Problem(Reason.MIGRATIONS_HELD, message.toString()));
   }
 
   /** The application fills a cache again, so there is nothing to check or restore. */

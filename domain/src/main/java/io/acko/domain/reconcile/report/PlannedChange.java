@@ -127,7 +127,8 @@ final class PlannedChange {
         .isPresent();
   }
 
-  private boolean isInColdStart(ObservedPod pod) {
+  /** Returns whether the server of a pod that left as planned is loading its records. */
+  boolean isInColdStart(ObservedPod pod) {
     return pod.server() == ServerContainerState.RUNNING
         && !pod.terminating()
         && pod.problem().isEmpty()

@@ -41,7 +41,7 @@ final class ProblemFinder {
     List<Problem> all = new ArrayList<>(pods);
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
     planned.problem().ifPresent(all::add);
-    DataProblems.heldMigrations(input, next).ifPresent(all::add);
+    HoldProblem.of(input, planned, next).ifPresent(all::add);
     Optional<Problem> incomplete = IncompleteClusterProblem.of(input);
     if (incomplete.isPresent()) {
       // The nodes have left the cluster because of the minimum, and not because of the network.

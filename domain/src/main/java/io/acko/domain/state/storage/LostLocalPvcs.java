@@ -27,6 +27,11 @@ public final class LostLocalPvcs {
     return !of(observed, pod).isEmpty();
   }
 
+  /** Returns the first pod that waits for a lost volume. */
+  public static Optional<ObservedPod> firstBlockedPod(ObservedCluster observed) {
+    return observed.pods().stream().filter(pod -> block(observed, pod)).findFirst();
+  }
+
   /** Returns the steps that delete the pod's lost PVCs. */
   public static List<WriteStep> release(ObservedCluster observed, ObservedPod pod) {
     return of(observed, pod).stream()

@@ -33,7 +33,7 @@ class LostVolumeTest {
   private static final Duration WHILE = Duration.ofMinutes(5);
 
   @Test
-  void deletesPvcThenPodOnceDataIsReplicated() {
+  void deletesPvcThenPod() {
     TestCluster cluster =
         lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
 
@@ -56,11 +56,12 @@ class LostVolumeTest {
   }
 
   @Test
-  void waitsDuringMigrations() {
+  void doesNotWaitForMigrations() {
     TestCluster cluster =
         lost(true).withKubernetesNodes(Set.of("a", "b", "d"), Map.of(VOLUME, Set.of()));
     cluster.pod("demo-0-1").responses().set("statistics/migrate_partitions_remaining", "17");
-    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+
+    assertThat(ScaleDowns.next(cluster, WHILE)).anyMatch(WriteStep::removesPod);
   }
 
   /** A cordoned or unreachable node may return with its disk. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Reason;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nodes use 10% of their storage. */
 class CapacityGuardPolicyTest {
@@ -49,6 +51,47 @@ class CapacityGuardPolicyTest {
     cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
 
     assertThat(waitOf(cluster)).contains(Reason.SPEC_WOULD_LOSE_DATA);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"evict-used-pct: 60", "stop-writes-used-pct: 60", "stop-writes-avail-pct: 10"})
+  void editThatReducesRoomWaitsForAnAbsentPodAndForMigrations(String limit) {
+    TestCluster migrating = edited(limit).reporting("statistics/migrate_partitions_remaining", "9");
+
+    assertThat(waitOf(edited(limit))).isEmpty();
+    assertThat(waitOf(drained(edited(limit)))).contains(Reason.AWAITING_STABLE_CLUSTER);
+    assertThat(waitOf(migrating)).contains(Reason.AWAITING_STABLE_CLUSTER);
+  }
+
+  @Test
+  void editThatAddsRoomDoesNotWaitForAnAbsentPod() {
+    assertThat(waitOf(drained(edited("stop-writes-used-pct: 80")))).isEmpty();
+  }
+
+  @Test
+  void revertOfAnUnfinishedChangeDoesNotWaitForAnAbsentPod() {
+    TestCluster cluster = edited("stop-writes-used-pct: 80");
+    cluster.reconcile();
+    assertThat(cluster.observed().resource().isSpecAccepted()).isTrue();
+
+    assertThat(waitOf(drained(cluster).withSpec(TestCluster.spec(3)))).isEmpty();
+  }
+
+  /** Spread over all three nodes, the records of the remaining two would stay below 9%. */
+  @ParameterizedTest
+  @CsvSource({"60, false", "9, true"})
+  void editThatMayRepairAPodIsJudgedByTheRemainingNodes(int threshold, boolean evicts) {
+    TestCluster cluster = edited("evict-used-pct: " + threshold);
+    cluster.pod("demo-0-2").down("CrashLoopBackOff");
+
+    assertThat(waitOf(cluster.joined("AB1")))
+        .isEqualTo(evicts ? Optional.of(Reason.SPEC_WOULD_LOSE_DATA) : Optional.empty());
+  }
+
+  private static TestCluster drained(TestCluster cluster) {
+    cluster.pod("demo-0-2").server(ServerContainerState.ABSENT);
+    return cluster.joined("AB1");
   }
 
   private static TestCluster edited(String limit) {

@@ -2,7 +2,6 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.MigrationRequest;
@@ -12,6 +11,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.policy.SentRequests;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MigrationHoldPolicyTest {
   private static final String POD = "demo-0-2";
   private static final String USED = "namespace/test/data_used_pct";
-  private static final Duration DEADLINE = Duration.ofMinutes(5);
+  private static final Duration UNLIMITED = MigrationSettings.NO_DEADLINE;
 
   private final TestCluster cluster = TestCluster.stable(3).withAgents().reporting(USED, "55");
 
@@ -34,18 +34,19 @@ class MigrationHoldPolicyTest {
 
   @Test
   void tellsEveryPodOnceAndLaterPodsThroughTheConfigMap() {
-    assertThat(annotations(cluster)).containsExactly("300", "300", "300");
+    assertThat(annotations(cluster)).containsExactly("unlimited", "unlimited", "unlimited");
 
-    cluster.toldToHold(DEADLINE).reconcile();
+    cluster.toldToHold(UNLIMITED).reconcile();
 
-    assertThat(cluster.observed().configMapEntry(0, StartupFiles.MIGRATION_HOLD)).contains("300");
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.MIGRATION_HOLD))
+        .contains("unlimited");
     assertThat(ScaleDowns.next(cluster, Duration.ofMinutes(1))).isEmpty();
   }
 
   @Test
   void usageNearTheLimitDoesNotToggleTheAnnotation() {
     assertThat(annotations(cluster.reporting(USED, "44"))).isEmpty();
-    assertThat(annotations(cluster.toldToHold(DEADLINE))).isEmpty();
+    assertThat(annotations(cluster.toldToHold(UNLIMITED))).isEmpty();
     assertThat(annotations(cluster.reporting(USED, "40"))).containsExactly("0", "0", "0");
   }
 
@@ -54,33 +55,20 @@ class MigrationHoldPolicyTest {
     cluster.reporting("statistics/migrate_partitions_remaining", "9");
 
     assertThat(annotations(cluster)).isEmpty();
-    assertThat(annotations(cluster.toldToHold(DEADLINE).reporting(USED, "10"))).isEmpty();
+    assertThat(annotations(cluster.toldToHold(UNLIMITED).reporting(USED, "10"))).isEmpty();
   }
 
   @Test
   void oneOlderPodWithdrawsTheHold() {
-    cluster.toldToHold(DEADLINE).pod(POD).mounts();
+    cluster.toldToHold(UNLIMITED).pod(POD).mounts();
 
     assertThat(annotations(cluster)).containsExactly("0", "0");
-  }
-
-  @Test
-  void deadlineAllowsForReadingTheDisk() {
-    TestCluster onDisk =
-        TestCluster.stable(Clusters.persistent(3))
-            .withAgents()
-            .reporting("namespace/test/storage-engine", "device")
-            .reporting("namespace/test/storage-engine.file[0]", "/opt/aerospike/data/test.dat")
-            .reporting("namespace/test/storage-engine.filesize", "100000000000")
-            .reporting(USED, "55");
-
-    assertThat(annotations(onDisk)).containsOnly("2400");
   }
 
   @ParameterizedTest
   @CsvSource({"30m, 1800", "0s, 0"})
   void specChangesTheDeadlineOfARunningHold(String limit, String seconds) {
-    holdWithoutLastPod(cluster.toldToHold(DEADLINE));
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
     cluster.withSpec(
         ClusterSpec.read(
             cluster
@@ -93,7 +81,7 @@ class MigrationHoldPolicyTest {
 
   @Test
   void otherNodesHoldBeforeThePodIsDeleted() {
-    List<WriteStep> steps = restart(cluster.toldToHold(DEADLINE));
+    List<WriteStep> steps = restart(cluster.toldToHold(UNLIMITED));
 
     assertThat(steps.getLast().removesPod()).isTrue();
     assertThat(steps).noneMatch(WriteStep::isBestEffort);
@@ -115,12 +103,12 @@ class MigrationHoldPolicyTest {
 
   @Test
   void statusReportsAHoldOnlyWhileTheServersShowIt() {
-    restart(cluster.toldToHold(DEADLINE));
+    restart(cluster.toldToHold(UNLIMITED));
     holdWithoutLastPod(cluster);
 
     assertThat(SentRequests.in(cluster.reconcile().plan().steps())).isEmpty();
     assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD).orElseThrow().message())
-        .contains(POD, "one running copy, only in memory", "5m");
+        .contains(POD, "one running copy, only in memory");
 
     cluster
         .reporting("service/migrate-threads", "1")
@@ -135,12 +123,40 @@ class MigrationHoldPolicyTest {
   void endsTheHoldThatARemovedPodHasBegun() {
     TestCluster shrinking = ScaleDowns.scalingDown(3, 2).withAgents();
     ScaleDowns.rescale(shrinking);
-    holdWithoutLastPod(shrinking.replicas("demo-0", 2).toldToHold(DEADLINE));
+    holdWithoutLastPod(shrinking.replicas("demo-0", 2).toldToHold(UNLIMITED));
 
-    assertThat(SentRequests.in(shrinking.reconcile().plan().steps()))
-        .isEqualTo(
-            Map.of("demo-0-0", MigrationRequest.RESTORE, "demo-0-1", MigrationRequest.RESTORE));
+    assertThat(annotations(shrinking)).containsExactly("0", "0");
+    shrinking.reconcile();
     assertThat(shrinking.status().problem(Reason.MIGRATIONS_HELD)).isEmpty();
+  }
+
+  @Test
+  void holdEndsOnceTheCopyWouldFit() {
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+
+    assertThat(annotations(cluster.reporting(USED, "55"))).isEmpty();
+    assertThat(annotations(cluster.reporting(USED, "30"))).containsExactly("0", "0");
+  }
+
+  /** By their number, all records seem to have two replicas, but the large ones may have one. */
+  @Test
+  void rewrittenSmallRecordsDoNotMakeTheCopySeemToFit() {
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+
+    cluster
+        .reporting("namespace/test/master_objects", "50000")
+        .reporting("namespace/test/objects", "99000");
+
+    assertThat(annotations(cluster)).isEmpty();
+  }
+
+  @Test
+  void holdContinuesWhileTheUsageIsUnknown() {
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+
+    cluster.reporting(USED, "30").pod("demo-0-1").unreachable();
+
+    assertThat(annotations(cluster)).isEmpty();
   }
 
   private static List<WriteStep> restart(TestCluster cluster) {
@@ -152,6 +168,7 @@ class MigrationHoldPolicyTest {
     cluster
         .without(POD)
         .joined("B0B")
+        .reporting(USED, "55")
         .reporting("statistics/migrate_partitions_remaining", "2700")
         .reporting("namespace/test/migrate_tx_partitions_remaining", "1350")
         .reporting("service/migrate-threads", "0")

@@ -122,6 +122,9 @@ class OperatorAlertsTest {
                   "AerospikeClusterDegraded",
                   r -> r.withProblem(Reason.DISRUPTION_OVERDUE, during(1, Double.NaN))),
               Map.entry(
+                  "AerospikeMigrationsHeldTooLong",
+                  r -> r.withProblem(Reason.MIGRATIONS_HELD_TOO_LONG, during(1, Double.NaN))),
+              Map.entry(
                   "AerospikeNoRoomForNodeLoss",
                   r -> r.withProblem(Reason.NO_ROOM_FOR_NODE_LOSS, during(1, Double.NaN))),
               Map.entry(

@@ -1,10 +1,10 @@
 package io.acko.adapters.observability.metrics;
 
 import io.acko.domain.TestCluster;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.MigrationSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,8 +26,6 @@ final class RoutineUpgrade {
 
   private static final Duration COLD_START = Duration.ofMinutes(7);
   private static final Duration MIGRATIONS = Duration.ofMinutes(4);
-
-  private static final Duration HOLD = Duration.ofHours(1);
 
   private final int size;
   private final boolean holds;
@@ -52,10 +50,7 @@ final class RoutineUpgrade {
 
   /** Three nodes, which have no room for that and hold migrations, while clients add records. */
   static RoutineUpgrade holding() {
-    JsonObject lifecycle = JsonObject.of("maxMigrationHold", HOLD.toMinutes() + "m");
-    return new RoutineUpgrade(
-        ClusterSpec.read(TestCluster.spec(3).document().with("lifecycle", lifecycle)),
-        /* holds= */ true);
+    return new RoutineUpgrade(TestCluster.spec(3), /* holds= */ true);
   }
 
   ScrapeRecording operator() {
@@ -87,7 +82,7 @@ final class RoutineUpgrade {
         .reporting("namespace/test/data_avail_pct", String.valueOf(95 - used(at)))
         .reporting("statistics/migrate_partitions_remaining", String.valueOf(partitionsLeft));
     if (holds) {
-      cluster.withAgents().toldToHold(HOLD);
+      cluster.withAgents().toldToHold(MigrationSettings.NO_DEADLINE);
     }
     if (holds && absentPods.containsKey(at)) {
       cluster

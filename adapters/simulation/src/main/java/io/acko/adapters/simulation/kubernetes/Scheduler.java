@@ -156,6 +156,9 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private Optional<String> choose(StoredObject pod) {
+    if (SimulatedKubernetes.hasLostVolume(store, pod)) {
+      return Optional.empty();
+    }
     return eligible(pod.spec(), _ -> false).min(Comparator.comparingLong(this::load));
   }
 

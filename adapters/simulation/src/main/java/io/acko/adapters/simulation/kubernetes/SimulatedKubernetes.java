@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,9 @@ public final class SimulatedKubernetes {
 
   /** A StorageClass that does not exist, so that its PVCs stay Pending. */
   public static final String ABSENT_STORAGE_CLASS = "absent";
+
+  /** The prefix of each PersistentVolume that no Kubernetes node can access. */
+  public static final String LOST_VOLUME = "lost-";
 
   private static final List<String> HOSTS =
       List.of("host-a", "host-b", "host-c", "host-d", "host-e", "host-f", "host-g", "host-h");
@@ -189,6 +193,28 @@ public final class SimulatedKubernetes {
   /** Sets a Kubernetes node's capacity for new pods. */
   public void setCapacity(String host, NodeCapacity room) {
     scheduler.setCapacity(host, room);
+  }
+
+  /**
+   * Binds the PVCs of a pod to local volumes whose machine was deleted. No later pod that uses one
+   * of these PVCs can be scheduled.
+   */
+  public void loseVolumesOf(StoredObject pod) {
+    for (String name : pod.pvcNames()) {
+      JsonValue volume = JsonValue.of(LOST_VOLUME + name);
+      store.edit(
+          StoreWriter.CLAIM_CONTROLLER,
+          pod.key().sibling(Kinds.PVC, name),
+          WriteCondition.ANY,
+          pvc -> pvc.with("spec", pvc.map("spec").with("volumeName", volume)));
+    }
+  }
+
+  /** Returns whether {@link #loseVolumesOf} has affected a PVC of this pod. */
+  public static boolean hasLostVolume(ObjectStore store, StoredObject pod) {
+    return pod.pvcNames().stream()
+        .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
+        .anyMatch(pvc -> pvc.spec().text("volumeName").orElse("").startsWith(LOST_VOLUME));
   }
 
   /** Adds a delay to future volume provisioning and resizing. */

@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, no volume is
- * node-local, and there are no ResourceQuota objects.
+ * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, only lost volumes
+ * are node-local, and there are no ResourceQuota objects.
  */
 public final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;
@@ -54,12 +56,16 @@ public final class StoreUnwatchedResourceReader implements UnwatchedResourceRead
     query
         .selectorsOf()
         .forEach(kind -> selectors.put(kind, new Reading.Known<>(selectors(cluster, kind))));
+    TreeMap<String, Reading<SortedSet<String>>> volumeNodes = new TreeMap<>();
+    query.volumes().stream()
+        .filter(volume -> volume.startsWith(SimulatedKubernetes.LOST_VOLUME))
+        .forEach(volume -> volumeNodes.put(volume, new Reading.Known<>(new TreeSet<>())));
     return new UnwatchedResources(
         objects,
         query.listNodes()
             ? new Reading.Known<>(kubernetes.schedulableNodes())
             : new Reading.Unknown<>("not requested"),
-        Collections.emptySortedMap(),
+        volumeNodes,
         events,
         query.nodeAddresses()
             ? new Reading.Known<>(

@@ -1,11 +1,13 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.operator.OperatorClock;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -217,8 +220,7 @@ public final class PermanentFailureOracle implements Oracle {
       case IoRequest.DryRunApply dryRun ->
           !dryRun.steps().stream().allMatch(step -> isAllowed(step, dryRun.owner(), view));
       case IoRequest.SendCommands send ->
-          !send.step().commands().stream()
-              .allMatch(AdminCommand.CorrectMinClusterSize.class::isInstance);
+          !send.step().commands().stream().allMatch(PermanentFailureOracle::protectsRecords);
       case IoRequest.CheckSuccessors _ -> true;
       case IoRequest.ReadNodes _,
           IoRequest.ReadConfig _,
@@ -231,7 +233,32 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   private static boolean isAllowed(WriteStep step, ClusterResource owner, ObservedCluster view) {
-    return protectsPods(step) || repairs(owner, step) || changesOnlyMinimum(step, view);
+    return protectsPods(step)
+        || repairs(owner, step)
+        || replacesLostVolume(step, view)
+        || changesOnlyMinimum(step, view);
+  }
+
+  /** Returns whether the step deletes a lost PVC or its pod, as an accepted spec allows. */
+  private static boolean replacesLostVolume(WriteStep step, ObservedCluster view) {
+    boolean isAllowed =
+        view.status()
+            .lastValidSpec()
+            .filter(spec -> spec.map("storage").isTrue("deleteLocalStorageOnRestart"))
+            .isPresent();
+    return isAllowed
+        && step instanceof WriteStep.Delete
+        && view.pods().stream()
+            .filter(pod -> step.target().name().endsWith(pod.name()))
+            .flatMap(pod -> view.volumesOf(pod.name()).values().stream())
+            .anyMatch(volume -> volume.startsWith(SimulatedKubernetes.LOST_VOLUME));
+  }
+
+  /** Only the minimum cluster size and the renewal of a hold protect the records. */
+  private static boolean protectsRecords(AdminCommand command) {
+    return command instanceof AdminCommand.CorrectMinClusterSize
+        || IntStream.rangeClosed(2, ClusterSpec.MAX_SIZE)
+            .anyMatch(size -> MigrationRequest.holdUntil(size).command().equals(command));
   }
 
   /**

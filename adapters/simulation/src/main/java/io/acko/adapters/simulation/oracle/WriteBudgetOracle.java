@@ -101,7 +101,10 @@ public final class WriteBudgetOracle implements Oracle {
                         .has("storageClassName", SimulatedKubernetes.ABSENT_STORAGE_CLASS));
   }
 
-  /** Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating. */
+  /**
+   * Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating or its volume
+   * is lost.
+   */
   private boolean isReleased(StoredObject claim, String pod) {
     boolean asked =
         seen.values().stream()
@@ -110,11 +113,14 @@ public final class WriteBudgetOracle implements Oracle {
                 storage -> storage.text("deleteLocalStorageOnRestart").equals(Optional.of("true")))
             .flatMap(storage -> storage.list("localStorageClasses").texts().stream())
             .anyMatch(name -> claim.spec().text("storageClassName").equals(Optional.of(name)));
+    boolean isLost =
+        claim.spec().text("volumeName").orElse("").startsWith(SimulatedKubernetes.LOST_VOLUME);
     return asked
-        && store
-            .get(claim.key().sibling(Kinds.POD, pod))
-            .filter(StoredObject::terminating)
-            .isPresent();
+        && (isLost
+            || store
+                .get(claim.key().sibling(Kinds.POD, pod))
+                .filter(StoredObject::terminating)
+                .isPresent());
   }
 
   /** Whether replaceLostPodsAfter applies to the PVC, and the node of its pod was lost. */

@@ -17,7 +17,7 @@ final class HoldFaults {
   private static final Duration DEPARTURE_TIME = Duration.ofMinutes(2);
   private static final Duration ABSENCE = Duration.ofSeconds(20);
 
-  /** Longer than the estimated deadline of a hold. */
+  /** Longer than any wait that the oracles allow a repair. */
   private static final Duration LONG_ABSENCE = Duration.ofMinutes(11);
 
   private final SimulationEnvironment env;

@@ -46,6 +46,7 @@ import io.acko.adapters.simulation.oracle.SchedulableChangeOracle;
 import io.acko.adapters.simulation.oracle.ServiceRemainsOracle;
 import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
+import io.acko.adapters.simulation.oracle.StuckRepairOracle;
 import io.acko.adapters.simulation.oracle.SuccessorOracle;
 import io.acko.adapters.simulation.oracle.TemporarySettingsOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
@@ -138,6 +139,7 @@ public final class OracleSet {
         new SchedulableChangeOracle(store, violations),
         new SuccessorOracle(env.kubernetes(), late, violations),
         new ResumeOracle(store, violations),
+        new StuckRepairOracle(engine, store, env.aerospike().mesh(), violations),
         new ConsentOracle(engine, store, env.aerospike(), violations),
         new VolumeSizeOracle(store, env.aerospike(), violations),
         new SingleWriterOracle(env.kubernetes(), violations),

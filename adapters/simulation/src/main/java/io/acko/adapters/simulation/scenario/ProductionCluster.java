@@ -24,7 +24,6 @@ final class ProductionCluster {
   /** Leaves room on the PVCs for every larger file. */
   private static final int PVC_FACTOR = 25;
 
-  private static final Duration POD_START = Duration.ofMinutes(5);
   private static final Duration FIRST_EXPIRATION = Duration.ofDays(7);
   private static final Duration EARLIER_CUTOFF = FIRST_EXPIRATION.plusDays(1);
 
@@ -83,9 +82,6 @@ final class ProductionCluster {
     SpecBuilder spec = env.user().spec();
     if (env.faultScheduler().flag("cluster", "forbids holds", choices.happens(0.25))) {
       spec.maxMigrationHold(Duration.ZERO);
-    } else if (coldStart.compareTo(POD_START) > 0) {
-      // The operator cannot expect so long a cold start from the amount of data.
-      spec.maxMigrationHold(coldStart.plus(POD_START));
     }
     List<String> speeds = List.of("Auto", "Fast", "Unchanged");
     spec.migrationSpeed(

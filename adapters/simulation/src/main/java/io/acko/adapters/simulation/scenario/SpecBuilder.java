@@ -40,6 +40,7 @@ public final class SpecBuilder {
   private boolean hibernated;
   private Optional<String> replaceLostPodsAfter = Optional.empty();
   private boolean localPvcs;
+  private boolean disposablePvcs;
   private Optional<String> storageClass = Optional.empty();
   private Optional<Duration> maxMigrationHold = Optional.empty();
   private Optional<String> migrationSpeed = Optional.empty();
@@ -553,7 +554,7 @@ public final class SpecBuilder {
     return localPvcs
         ? storage
             .with("localStorageClasses", JsonArray.ofTexts(List.of("local")))
-            .with("deleteLocalStorageOnRestart", JsonValue.of(false))
+            .with("deleteLocalStorageOnRestart", JsonValue.of(disposablePvcs))
         : storage;
   }
 
@@ -574,6 +575,13 @@ public final class SpecBuilder {
     replaceLostPodsAfter = Optional.of(after);
     localPvcs = local;
     return this;
+  }
+
+  /** Uses local PVCs with {@code deleteLocalStorageOnRestart}. */
+  SpecBuilder disposablePvcs() {
+    localPvcs = true;
+    disposablePvcs = true;
+    return pvcs(true);
   }
 
   /** Sets the deadline of a hold of migrations; zero forbids holds. */

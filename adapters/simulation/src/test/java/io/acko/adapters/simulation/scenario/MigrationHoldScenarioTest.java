@@ -16,6 +16,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes at 55 %, of which two have no room for all records. */
 @SimulationTest
@@ -174,7 +176,7 @@ class MigrationHoldScenarioTest {
 
   @Test
   @Tag("full")
-  void secondFailureEndsTheHold() {
+  void secondFailureDoesNotEndTheHold() {
     spec.pvcs(true);
     startFilledTo(55);
     setSchedulable(false);
@@ -185,7 +187,184 @@ class MigrationHoldScenarioTest {
     cluster.env().aerospike().kill(cluster.env().user().pods().getFirst().key());
     cluster.advance(Duration.ofSeconds(15));
 
-    assertThat(servers()).hasSize(1).noneMatch(Server::holdsMigrations);
+    assertThat(servers()).hasSize(1).allMatch(Server::holdsMigrations);
+  }
+
+  @Test
+  @Tag("full")
+  void serversThatCrashOneAfterTheOtherHoldAgain() {
+    spec.pvcs(true);
+    startFilledTo(55);
+    setSchedulable(false);
+    drain();
+
+    for (String pod : List.of("demo-0-0", "demo-0-1")) {
+      cluster.crashPod(pod).advance(DEADLINE);
+      assertThat(servers()).hasSize(2).allMatch(Server::holdsMigrations);
+    }
+
+    apply(() -> setSchedulable(true));
+    assertUnharmed();
+  }
+
+  @Test
+  @Tag("full")
+  void podThatStaysAwayForADayStopsNoWriteAndRaisesAWarning() {
+    cluster.withTraffic(40, Duration.ofSeconds(30));
+    spec.pvcs(true);
+    startFilledTo(55);
+    cluster.env().operator().setPollInterval(Duration.ofMinutes(1));
+    setSchedulable(false);
+    drain();
+    cluster.advance(DEADLINE).startTraffic();
+    assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD_TOO_LONG)).isEmpty();
+
+    cluster.advance(Duration.ofDays(1));
+
+    assertThat(cluster.records().failedWrites()).isZero();
+    Problem warning = cluster.status().problem(Reason.MIGRATIONS_HELD_TOO_LONG).orElseThrow();
+    assertThat(warning.message()).contains("demo-0-2", "one running copy", "Another failure");
+    assertThat(warning.action()).contains("raise spec.size to 4", "delete its PVCs and the pod");
+    apply(() -> setSchedulable(true));
+    assertUnharmed();
+  }
+
+  @Test
+  @Tag("full")
+  void addedPodEndsTheHold() {
+    spec.pvcs(true);
+    startFilledTo(55);
+    replaceMachine();
+
+    cluster.edit(it -> it.size(4));
+
+    cluster.await(() -> servers().stream().allMatch(server -> server.isStableMemberOf(3)));
+    assertThat(stoppedWrites).isFalse();
+  }
+
+  @Test
+  @Tag("full")
+  void lostPodIsScaledAwayOnlyOnceTheRecordsFit() {
+    spec.pvcs(true).dynamicConfig(true);
+    startFilledTo(48);
+    replaceMachine();
+
+    cluster.edit(it -> it.size(2).maxIgnorablePods(1)).advance(DEADLINE);
+    assertThat(servers()).allMatch(Server::holdsMigrations);
+
+    apply(() -> spec.storageEngine(JsonObject.build().put("stop-writes-used-pct", 78).build()));
+    assertUnharmed();
+  }
+
+  @Test
+  void podWhoseVolumeIsGoneIsReplacedDuringTheHold() {
+    spec.disposablePvcs();
+    startFilledTo(55);
+
+    replaceMachine();
+
+    cluster.await(cluster.oracles().convergence()::isConverged);
+    assertUnharmed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("full")
+  void editThatWaitsOrFailsDoesNotHoldUpThatReplacement(boolean opensBreaker) {
+    spec.disposablePvcs();
+    startFilledTo(55);
+    setSchedulable(false);
+    drain();
+    cluster.edit(
+        it ->
+            it.enterprise(opensBreaker)
+                .storageEngine(JsonObject.build().put("stop-writes-used-pct", 68).build()));
+    cluster.advance(REACTION);
+
+    cluster.env().kubernetes().loseVolumesOf(cluster.env().user().pods().getLast());
+    setSchedulable(true);
+
+    cluster.await(() -> servers().stream().allMatch(server -> server.isStableMemberOf(3)));
+    assertThat(stoppedWrites).isFalse();
+  }
+
+  @Test
+  @Tag("full")
+  void editOfTheSpeedDoesNotHoldUpTheRepairOfTheAbsentPod() {
+    spec.dynamicConfig(true);
+    startFilledTo(55);
+    setSchedulable(false);
+    drain();
+    cluster.advance(REACTION);
+    List<String> before = cluster.podUids();
+
+    cluster.edit(it -> it.serviceParameter(MigrationRequest.THREADS, 2));
+
+    cluster.await(() -> !cluster.podUids().equals(before));
+    assertThat(servers()).allMatch(Server::holdsMigrations);
+  }
+
+  @Test
+  @Tag("full")
+  void lowerThresholdWaitsForTheDrainedPod() {
+    spec.dynamicConfig(true)
+        .expiration(true)
+        .storageEngine(JsonObject.build().put("evict-used-pct", 60).build());
+    startFilledTo(30);
+    setSchedulable(false);
+    assertThat(evict()).isTrue();
+    cluster.await(() -> servers().stream().allMatch(server -> server.isStableMemberOf(2)));
+
+    cluster
+        .edit(it -> it.storageEngine(JsonObject.build().put("evict-used-pct", 40).build()))
+        .advance(DEADLINE);
+
+    assertThat(cluster.status().problem(Reason.AWAITING_STABLE_CLUSTER)).isPresent();
+    assertThat(servers())
+        .allMatch(server -> server.setting("test", "storage-engine.evict-used-pct") == 60);
+    setSchedulable(true);
+    cluster.await(
+        () ->
+            servers().stream()
+                .allMatch(server -> server.setting("test", "storage-engine.evict-used-pct") == 40));
+    assertUnharmed();
+  }
+
+  /** Control: an administrator's pause of migrations makes the replacement wait without an end. */
+  @Test
+  @Tag("full")
+  void oracleFindsARepairThatWaitsForMigrationsThatStandStill() {
+    cluster.expectViolations("StuckRepairOracle");
+    spec.replaceLostPods("20s", /* local= */ false).serviceParameter(MigrationRequest.THREADS, 2);
+    startFilledTo(30);
+    cluster
+        .env()
+        .user()
+        .pods()
+        .forEach(
+            pod ->
+                cluster
+                    .env()
+                    .aerospike()
+                    .info(pod.key(), "set-config:context=service;migrate-threads=0"));
+
+    new NodeFaults(cluster.env()).reboot(cluster.env().user().pods().getLast(), TIMEOUT);
+
+    cluster.advance(Duration.ofMinutes(15));
+  }
+
+  @Test
+  @Tag("full")
+  void podOnALostMachineIsReplacedWithoutWaitingForACopyThatCannotFit() {
+    spec.pvcs(true).replaceLostPods("20s", /* local= */ true);
+    startFilledTo(55);
+    send(MigrationRequest.holdUntil(3));
+
+    new NodeFaults(cluster.env()).reboot(cluster.env().user().pods().getLast(), TIMEOUT);
+
+    cluster.advance(Duration.ofMinutes(15));
+    assertThat(cluster.events("LostPodReplaced")).isNotEmpty();
+    assertUnharmed();
   }
 
   @Test
@@ -342,6 +521,12 @@ class MigrationHoldScenarioTest {
     assertThat(evict()).isTrue();
     cluster.await(() -> servers().getFirst().clusterView().size() == 2);
     assertThat(servers()).filteredOn(Server::holdsMigrations).hasSize(2);
+  }
+
+  /** Drains the last pod, whose successor then waits for a volume that is gone. */
+  private void replaceMachine() {
+    cluster.env().kubernetes().loseVolumesOf(cluster.env().user().pods().getLast());
+    drain();
   }
 
   private void setSchedulable(boolean schedulable) {

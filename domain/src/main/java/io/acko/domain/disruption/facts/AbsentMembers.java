@@ -1,0 +1,63 @@
+package io.acko.domain.disruption.facts;
+
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.failure.Reading;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The former members that are known to be outside the Aerospike cluster. The remaining nodes copy
+ * their records, unless they hold migrations.
+ *
+ * @param pods the absent members, including those that {@code maxIgnorablePods} excludes; not empty
+ * @param remaining the pods that form the cluster now
+ * @param formerSize the number of members before the pods left
+ */
+public record AbsentMembers(List<String> pods, List<String> remaining, int formerSize) {
+  /**
+   * Compares the cluster with the last stable one, or with the StatefulSets if the status was lost.
+   *
+   * @return empty if no member is absent, or if the nodes do not prove which members are, because
+   *     they are split or one of them does not respond
+   */
+  public static Optional<AbsentMembers> of(SafetyContext context) {
+    List<FormedCluster> clusters = FormedCluster.allOf(context.observed());
+    if (clusters.size() != 1 || !clusters.getFirst().isFullyObserved()) {
+      return Optional.empty();
+    }
+    List<String> remaining = clusters.getFirst().pods();
+    List<String> former =
+        context
+            .operatorState()
+            .disruption()
+            .lastStable()
+            .map(stable -> List.copyOf(stable.pods().keySet()))
+            .orElseGet(context.topology()::pods);
+    List<String> absent = former.stream().filter(pod -> !remaining.contains(pod)).toList();
+    return absent.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new AbsentMembers(absent, remaining, former.size()));
+  }
+
+  /** Returns the capacity that the cluster would have with the absent members. */
+  Reading<ClusterCapacity> capacity(SafetyContext context) {
+    List<String> all = Stream.concat(remaining.stream(), pods.stream()).toList();
+    return ClusterCapacity.of(context.observed(), all, context.now());
+  }
+
+  /**
+   * Returns whether the remaining nodes are known to have no room for the copy. Their migrations
+   * then end only after the absent pods are back, or stop writes.
+   */
+  boolean cannotBeCopied(SafetyContext context) {
+    if (context.nodes().stream().anyMatch(node -> node.holdsMigrations() || node.isFull())) {
+      return true;
+    }
+    return context.nodes().stream().anyMatch(node -> node.migrations().arePending())
+        && capacity(context)
+            .map(cluster -> cluster.whileAway(pods).breaches(Limit.Outcome.STOPS_WRITES).isEmpty())
+            .is(false);
+  }
+}

@@ -1,0 +1,59 @@
+package io.acko.domain.policy.rollout;
+
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.state.storage.LostLocalPvcs;
+import io.acko.domain.status.RestartReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans the replacement of a pod that does not serve, and that cannot return as it is. */
+public final class PodRepair {
+  private PodRepair() {}
+
+  /** Returns whether a broken pod can be replaced now. A wait for that pod must not block this. */
+  public static boolean isPossible(ReconcileContext context) {
+    RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
+    return rollout.nextRepair().filter(pod -> isSafeRepair(context, rollout, pod)).isPresent();
+  }
+
+  /** Returns the replacement of a pod whose local volume is gone, if it is safe now. */
+  static Optional<PolicyResult> replaceLostVolume(ReconcileContext context) {
+    Optional<ObservedPod> lost = LostLocalPvcs.firstBlockedPod(context.observed());
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
+    return lost.filter(pod -> isSafeRepair(context, rollout, pod))
+        .map(pod -> plan(context, rollout, pod));
+  }
+
+  private static boolean isSafeRepair(
+      ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
+    return context.isSafe(DisruptionRequest.repair(pod.name(), rollout.reason(pod)));
+  }
+
+  /** Returns the replacement, or the reason why it waits. */
+  static PolicyResult plan(ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
+    RestartReason reason = rollout.reason(pod);
+    // A PDB protects ready pods. If all pods are down, or this is the only one, it would block the
+    // repair forever.
+    boolean guarded =
+        !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
+    String why = "the pod was already not ready and needed a restart: " + reason.text();
+    List<WriteStep> steps = new ArrayList<>(LostLocalPvcs.release(context.observed(), pod));
+    steps.add(
+        guarded
+            ? DisruptionPlanner.restartStep(context, pod, reason.text())
+            : WriteStep.Delete.of(pod, why));
+    return DisruptionPlanner.plan(
+        context,
+        DisruptionRequest.repair(pod.name(), reason),
+        "Replacement of " + pod.name(),
+        steps);
+  }
+}

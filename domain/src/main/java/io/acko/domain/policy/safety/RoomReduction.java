@@ -1,0 +1,110 @@
+package io.acko.domain.policy.safety;
+
+import io.acko.domain.capacity.TighterLimits;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes an edit that reduces room wait for a stable cluster. Such edits are a smaller size, a lower
+ * limit or threshold, and a higher replication factor.
+ *
+ * <p>While a pod is away or partitions migrate, the nodes store more than their share. For example,
+ * three nodes at 30% reach 45% during a drain, so {@code evict-used-pct: 40} would evict records
+ * then, although it is harmless once the pod is back.
+ */
+public final class RoomReduction {
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  private RoomReduction() {}
+
+  /**
+   * Returns the wait if the spec leaves less room than an earlier one, and the cluster is not
+   * stable. Reverting an unfinished change does not wait, and neither does an edit for which the
+   * user has accepted data loss.
+   */
+  public static Optional<PolicyResult> awaitStableCluster(
+      ReconcileContext context, ClusterSpec earlier) {
+    List<Usage> tightened = since(earlier, context);
+    if (tightened.isEmpty()
+        || !(DisruptionGuard.checkStable(context.safety())
+            instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> causes))
+        || mayNeedSpec(context)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        PolicyResult.waitFor(
+            Reason.AWAITING_STABLE_CLUSTER,
+            "The spec is not applied yet: it leaves namespace %s less room before %s is reached, and the cluster is not stable, because %s"
+                .formatted(
+                    tightened.getFirst().namespace(),
+                    tightened.getFirst().limit().setting(),
+                    causes.getFirst().message()),
+            RECHECK));
+  }
+
+  /**
+   * Returns the limits that the spec brings closer than both the earlier and the applied spec do,
+   * unless the user has accepted their outcome.
+   */
+  static List<Usage> since(ClusterSpec earlier, ReconcileContext context) {
+    Optional<ClusterSpec> applied = context.resource().appliedSpec();
+    if (applied.isEmpty()) {
+      return List.of();
+    }
+    DataLossOverride consent = DataLossOverride.of(context.resource());
+    List<Usage> tightened =
+        new ArrayList<>(TighterLimits.between(earlier, context.spec(), context.names()));
+    tightened.removeIf(
+        usage ->
+            usage.evicts()
+                ? consent.covers(usage.namespace())
+                : consent.covered().contains(usage.namespace()));
+    if (!tightened.isEmpty()) {
+      tightened.retainAll(TighterLimits.between(applied.get(), context.spec(), context.names()));
+    }
+    return tightened;
+  }
+
+  /**
+   * A cluster may become stable only through the edit, for example because a pod cannot be
+   * scheduled with its old memory. Waiting would block that cure, so the forecast alone decides.
+   */
+  private static boolean mayNeedSpec(ReconcileContext context) {
+    return StalledMigrations.isStalled(context.observed())
+        || context.safety().members().stream().anyMatch(pod -> mayNeedSpec(context, pod));
+  }
+
+  private static boolean mayNeedSpec(ReconcileContext context, String name) {
+    Optional<ObservedPod> found = context.observed().pod(name);
+    if (found.isEmpty() || !context.safety().facts(name).desired()) {
+      // A quota may refuse the pod, or the edit removes a pod that is lost.
+      return !context.safety().isServing(name);
+    }
+    ObservedPod pod = found.get();
+    if (pod.isServerReady() || pod.terminating()) {
+      return false;
+    }
+    RackStatefulSet set = context.topology().forPod(name).orElseThrow();
+    DesiredRevision desired =
+        DesiredRevision.of(context.resource(), context.resource().rack(set.id()), set.object());
+    return pod.hasFailedContainer()
+        || OrphanNodes.isOrphan(context.observed(), name)
+        || !desired.hasPodSpecOf(pod);
+  }
+}
