@@ -13,7 +13,7 @@ import io.acko.domain.backup.job.JobResult.RestoredNamespace;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.manifest.ServerProbes;
+import io.acko.domain.manifest.ShellScript;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
@@ -152,7 +152,9 @@ class RealAbsctlTest {
 
   private String info(String command) throws Exception {
     Files.writeString(
-        home.resolve("info"), ServerProbes.remoteInfo() + "info \"$3\"; echo \"$value\"");
+        home.resolve("info"),
+        ShellScript.INFO_FUNCTION
+            + "read_timeout=4; exec 3<>\"/dev/tcp/$2/$1\" && info \"$3\" && echo \"$value\"");
     return runner.shell("bash info %d 127.0.0.1 '%s'".formatted(port, command));
   }
 

@@ -128,7 +128,7 @@ load() {
     if [[ $rest =~ ^$number\ $number\ $number\ $number\ ([0-9A-F]+)$ ]]; then
       state=$name own_limit=${BASH_REMATCH[1]} kept_limit=${BASH_REMATCH[2]}
       since=${BASH_REMATCH[3]} full_size=${BASH_REMATCH[4]} fast_key=${BASH_REMATCH[5]}
-    elif [[ $rest =~ ^$number\ $number$ ]]; then
+    elif [[ $name =~ ^(service|namespace)\; && $rest =~ ^$number\ $number$ ]]; then
       own[$name]=${BASH_REMATCH[1]}
       temporary[$name]=${BASH_REMATCH[2]}
     fi

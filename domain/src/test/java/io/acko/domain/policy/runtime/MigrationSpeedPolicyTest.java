@@ -23,8 +23,9 @@ class MigrationSpeedPolicyTest {
   private static final String INCOMING = "service/migrate-max-num-incoming";
 
   @ParameterizedTest
-  @CsvSource({"Auto, FASTER", "Fast, FASTEST"})
-  void speedsUpOnceWhenARestartedPodIsBack(String speed, MigrationRequest expected) {
+  @CsvSource({"Auto, 163", "Fast, 168"})
+  void speedsUpOnceWhenARestartedPodIsBack(String speed, int value) {
+    MigrationRequest expected = new MigrationRequest(value);
     TestCluster cluster = back(restarting("{lifecycle: {migrationSpeed: " + speed + "}}"));
 
     assertThat(requests(cluster).values()).containsExactly(expected, expected, expected);

@@ -60,12 +60,12 @@ final class AgentScripts implements AutoCloseable {
     String script =
         MigrationAgent.SCRIPT
             .replace("127.0.0.1", server.host())
-            .replace("\"$host\" &", "\"${host#*.}\" &")
+            .replace("\"$host\" ", "\"${host#*.}\" ")
             .replace(ObjectNames.MIGRATION_HOLD_DIRECTORY + "/", folder + "/")
             .replace("/configmap/", folder + "/")
             .replace("/etc/aerospike/", folder + "/")
             .replace("sleep 1;", "sleep 0.01;")
-            .replace("read -r -t 1 ", "read -r -t 0.01 ");
+            .replace("pause 1;", "pause 0.002;");
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-c", "eval \"$" + MigrationAgent.VARIABLE + "\"", task)
             .redirectErrorStream(true);

@@ -1,373 +1,306 @@
 package io.acko.adapters.aerospike.info;
 
+import static io.acko.adapters.simulation.aerospike.AgentServer.LIMIT;
+import static io.acko.adapters.simulation.aerospike.AgentServer.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.simulation.aerospike.PreStopHook;
+import io.acko.adapters.simulation.aerospike.SimulatedMigrationAgent;
+import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the script against servers whose cluster and clock the test sets. */
-@Tag("full")
+/** Runs one table of cases on the script of the migration agent and on its model. */
 class MigrationAgentTest {
-  private static final String INCOMING = MigrationRequest.INCOMING;
-  private static final String THREADS = MigrationRequest.THREADS;
-  private static final Duration DEADLINE = Duration.ofMinutes(5);
-  private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration LONGEST = Duration.ofSeconds(30);
-
-  /** No value is a default, so restoring a default fails. */
-  private static final Settings OWN = new Settings(7, 3, 50, 60);
-
-  private static final Settings HELD = new Settings(0, 0, 50, 60);
-
-  private record Settings(int incoming, int threads, int sleepOfA, int sleepOfB) {}
-
-  private final WireServers servers = new WireServers();
-  private final Node node = new Node();
-  private final Node peer = new Node();
-  private final AerospikeEndpoint nodeAddress;
-  private final AerospikeEndpoint peerAddress;
-  private final AgentScripts scripts;
-
-  MigrationAgentTest(@TempDir Path folder) throws IOException {
-    nodeAddress = servers.startOther("demo-0-0", node::respond);
-    peerAddress = servers.startOther("demo-0-1", peer::respond);
-    scripts = new AgentScripts(folder, List.of(nodeAddress, peerAddress));
-  }
-
-  @BeforeEach
-  void startAgent() throws IOException {
-    scripts.annotate(String.valueOf(DEADLINE.toSeconds()));
-    scripts.startAgent(nodeAddress);
-    assertThat(node.settled()).isEqualTo(OWN);
-  }
-
-  @AfterEach
-  void stop() {
-    scripts.close();
-    servers.close();
-  }
+  private static final Map<String, String> SETTINGS = Map.of("own", "7/3/50", "held", "0/0/50");
+  private static final Map<String, MigrationRequest> REQUESTS =
+      Map.of(
+          "RESTORE",
+          MigrationRequest.RESTORE,
+          "FASTER",
+          MigrationRequest.FASTER,
+          "FASTEST",
+          MigrationRequest.FASTEST);
 
   @Test
   void containsNothingThatTheKubeletExpands() {
     assertThat(MigrationAgent.SCRIPT).doesNotContain("$$").doesNotContainPattern("\\$\\(\\w+\\)");
   }
 
-  @Test
-  void hookEndsOnlyAfterTheOtherNodesHold() throws Exception {
-    scripts.leave(peerAddress);
+  /** The agent runs beside {@code node}, and the hook beside {@code leaving}. */
+  abstract static class Contract {
+    final AgentNode node = new AgentNode();
+    final AgentNode leaving = new AgentNode();
+    boolean hasAgent = true;
 
-    assertThat(node.settings()).isEqualTo(HELD);
-    assertThat(peer.writes).hasValue(0);
-  }
+    abstract void annotate(String text) throws IOException;
 
-  @ParameterizedTest
-  @CsvSource({"'', 300, true", "0, 300, false", "'', '', false", "5m, '', false"})
-  void annotationOverridesTheConfigMap(String annotation, String configMap, boolean holds)
-      throws Exception {
-    scripts.annotate(annotation);
-    scripts.setInConfigMap(configMap);
+    abstract void setInConfigMap(String text) throws IOException;
 
-    scripts.leave(peerAddress);
+    abstract void runHook() throws Exception;
 
-    assertThat(node.settled()).isEqualTo(holds ? HELD : OWN);
-  }
+    /** Kills the agent, and starts another one if {@link #hasAgent} is set. */
+    abstract void kill() throws IOException;
 
-  @Test
-  void podThatLeavesDuringAMigrationGetsNoHold() throws Exception {
-    peer.cluster(3, "A", 900);
+    abstract void letAgentAct();
 
-    scripts.leave(peerAddress);
-
-    assertThat(node.writes).hasValue(0);
-  }
-
-  @Test
-  void peerWithoutAnAgentGetsNoLastingHold() throws Exception {
-    scripts.leave(nodeAddress);
-
-    assertThat(peer.writes).hasPositiveValue();
-    assertThat(peer.settings()).isEqualTo(OWN);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"the pod is back, 3", "another node has failed, 1", "both at once, 2"})
-  void holdEndsWhenTheClusterChangesAgain(String cause, int size) {
-    holdWhileAPodIsAway();
-
-    assertThat(node.cluster(size, "C", 900).settled()).as(cause).isEqualTo(OWN);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, B", "2, A"})
-  void holdLastsWhetherTheKeyOrTheSizeChangesFirst(int size, String key) {
-    assertThat(node.request(MigrationRequest.HOLD).settled()).isEqualTo(HELD);
-    assertThat(node.cluster(size, key, 0).settled()).isEqualTo(HELD);
-    assertThat(node.cluster(2, "B", 900).settled()).isEqualTo(HELD);
-  }
-
-  @Test
-  void agentThatReplacesAKilledOneRestoresTheSettings() throws IOException {
-    holdWhileAPodIsAway();
-
-    scripts.close();
-    scripts.startAgent(nodeAddress);
-
-    assertThat(node.settled()).isEqualTo(OWN);
-  }
-
-  @Test
-  void holdEndsAtItsDeadline() {
-    holdWhileAPodIsAway();
-
-    assertEndsAfter(DEADLINE);
-  }
-
-  @Test
-  void newDeadlineAppliesToARunningHold() throws IOException {
-    holdWhileAPodIsAway();
-    scripts.annotate("3600");
-
-    assertEndsAfter(Duration.ofHours(1));
-  }
-
-  @Test
-  void holdWithoutADeadlineEndsSoon() throws IOException {
-    holdWhileAPodIsAway();
-    scripts.annotate("0");
-
-    assertEndsAfter(MigrationAgent.UNCONFIRMED_HOLD);
-  }
-
-  @Test
-  void holdEndsIfNoPodLeaves() {
-    node.request(MigrationRequest.HOLD);
-
-    assertEndsAfter(MigrationAgent.DEPARTURE_TIMEOUT);
-  }
-
-  @Test
-  void hookRenewsAHoldThatIsAboutToEnd() throws Exception {
-    assertThat(node.request(MigrationRequest.HOLD).settled()).isEqualTo(HELD);
-    assertThat(node.later(MigrationAgent.DEPARTURE_TIMEOUT.minus(SECOND)).settled())
-        .isEqualTo(HELD);
-
-    scripts.leave(peerAddress);
-
-    assertEndsAfter(MigrationAgent.DEPARTURE_TIMEOUT);
-  }
-
-  @Test
-  void holdEndsOnRequestButNotForADelayedSpeed() {
-    holdWhileAPodIsAway();
-
-    assertThat(node.request(MigrationRequest.FASTER).settled()).isEqualTo(HELD);
-    assertThat(node.request(MigrationRequest.RESTORE).settled()).isEqualTo(OWN);
-  }
-
-  @Test
-  void holdThatComesAfterTheCopyingHasBegunIsRefused() {
-    assertThat(node.cluster(2, "B", 900).request(MigrationRequest.HOLD).settled()).isEqualTo(OWN);
-  }
-
-  @Test
-  void holdStillEndsAfterTheAgentHasReconnected() {
-    holdWhileAPodIsAway();
-    node.failNextRequest.set(true);
-
-    assertEndsAfter(DEADLINE);
-  }
-
-  @Test
-  void limitThatAUserSetsEndsTheHoldAndStays() {
-    holdWhileAPodIsAway();
-
-    assertThat(node.set(INCOMING, 9).settled()).isEqualTo(new Settings(9, 3, 50, 60));
-  }
-
-  @Test
-  void threadsThatAUserSetsDuringAHoldStay() {
-    holdWhileAPodIsAway();
-
-    assertThat(node.set(THREADS, 5).later(DEADLINE).settled())
-        .isEqualTo(new Settings(7, 5, 50, 60));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"B, 0", "C, 900"})
-  void speedEndsWithItsMigration(String key, int remaining) {
-    speedUp();
-
-    assertThat(node.cluster(3, key, remaining).settled()).isEqualTo(OWN);
-  }
-
-  @Test
-  void speedEndsWhenItsTimeIsUp() {
-    speedUp();
-
-    assertEndsAfter(MigrationAgent.MAX_SPEED_TIME);
-  }
-
-  @Test
-  void speedEndsOnRequestAlsoAfterASecondSpeed() {
-    speedUp();
-
-    assertThat(node.request(MigrationRequest.FASTER).settled().incoming())
-        .isEqualTo(MigrationRequest.FASTER.value());
-    assertThat(node.request(MigrationRequest.RESTORE).settled()).isEqualTo(OWN);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 10})
-  void growingWriteQueueSlowsDownTheSendersToo(int blocks) {
-    peer.request(MigrationRequest.FASTEST);
-    speedUp();
-
-    node.writeQueue.set(blocks);
-
-    assertThat(node.settled()).isEqualTo(OWN);
-    await()
-        .atMost(LONGEST)
-        .until(() -> peer.settings().incoming() == MigrationRequest.RESTORE.value());
-  }
-
-  private void holdWhileAPodIsAway() {
-    assertThat(node.request(MigrationRequest.HOLD).settled()).isEqualTo(HELD);
-    assertThat(node.later(Duration.ofSeconds(20)).cluster(2, "B", 900).settled()).isEqualTo(HELD);
-  }
-
-  private void speedUp() {
-    Settings fast = node.cluster(3, "B", 900).request(MigrationRequest.FASTEST).settled();
-    assertThat(fast.threads()).isGreaterThan(OWN.threads());
-    assertThat(List.of(fast.sleepOfA(), fast.sleepOfB())).containsOnly(0);
-  }
-
-  private void assertEndsAfter(Duration time) {
-    Settings temporary = node.settled();
-    assertThat(node.later(time.minus(SECOND)).settled()).isEqualTo(temporary).isNotEqualTo(OWN);
-    assertThat(node.later(SECOND).settled()).isEqualTo(OWN);
-  }
-
-  /** The part of a server that the script uses. */
-  private static final class Node {
-    private static final String SERVICE = "service";
-    private static final String SLEEP_OF_A = "namespace;namespace=a;migrate-sleep";
-    private static final String SLEEP_OF_B = "namespace;namespace=b;migrate-sleep";
-
-    /** Enough for the agent to end its current step and take two more. */
-    private static final int READS_TO_SETTLE = 10;
-
-    private final AtomicInteger reads = new AtomicInteger();
-    private final AtomicInteger writes = new AtomicInteger();
-    private final AtomicInteger writeQueue = new AtomicInteger();
-    private final AtomicBoolean failNextRequest = new AtomicBoolean();
-    private final Map<String, Integer> config =
-        new TreeMap<>(
-            Map.of(
-                SERVICE + ";" + INCOMING,
-                OWN.incoming(),
-                SERVICE + ";" + THREADS,
-                OWN.threads(),
-                SLEEP_OF_A,
-                OWN.sleepOfA(),
-                SLEEP_OF_B,
-                OWN.sleepOfB()));
-    private int size = 3;
-    private String key = "A";
-    private int remaining;
-    private Duration uptime = Duration.ofHours(1);
-
-    synchronized Node cluster(int size, String key, int remaining) {
-      this.size = size;
-      this.key = key;
-      this.remaining = remaining;
-      return this;
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "migration-agent-cases.csv", delimiter = '|')
+    void followsTheProtocol(String name, String steps) throws Exception {
+      run(steps);
     }
 
-    synchronized Node later(Duration time) {
-      uptime = uptime.plus(time);
-      return this;
-    }
-
-    synchronized Node set(String parameter, int value) {
-      config.put(SERVICE + ";" + parameter, value);
-      return this;
-    }
-
-    Node request(MigrationRequest request) {
-      return set(INCOMING, request.value());
-    }
-
-    synchronized Settings settings() {
-      return new Settings(
-          config.getOrDefault(SERVICE + ";" + INCOMING, -1),
-          config.getOrDefault(SERVICE + ";" + THREADS, -1),
-          config.getOrDefault(SLEEP_OF_A, -1),
-          config.getOrDefault(SLEEP_OF_B, -1));
-    }
-
-    /** Returns the settings once the agent has acted on the present state. */
-    Settings settled() {
-      int enough = reads.get() + READS_TO_SETTLE;
-      await()
-          .pollInterval(Duration.ofMillis(10))
-          .atMost(LONGEST)
-          .until(() -> reads.get() >= enough);
-      return settings();
-    }
-
-    synchronized String respond(String command) {
-      if (failNextRequest.getAndSet(false)) {
-        return "ERROR::timeout";
+    void run(String steps) throws Exception {
+      for (String step : steps.split("; ", -1)) {
+        perform(List.of(step.split(" ", -1)));
+        if (hasAgent) {
+          letAgentAct();
+        }
       }
-      String argument = command.substring(command.indexOf('=') + 1);
-      return switch (command.split(":", 2)[0]) {
-        case "get-config" -> getConfig(argument);
-        case "set-config" -> setConfig(argument);
-        case "statistics" ->
-            "cluster_size=%d;cluster_key=%s;uptime=%d;migrate_partitions_remaining=%d"
-                .formatted(size, key, uptime.toSeconds(), remaining);
-        case "cluster-stable" -> remaining == 0 ? key : "ERROR:7:unstable cluster";
-        case "namespaces" -> "a;b";
-        case "namespace/a" -> "objects=5";
-        case "namespace/b" -> "objects=5;storage-engine.file[0].write_q=" + writeQueue.get();
-        default -> "ERROR:4:unrecognized command";
-      };
     }
 
-    private String getConfig(String context) {
-      if (context.equals(SERVICE)) {
-        reads.incrementAndGet();
+    private void perform(List<String> words) throws Exception {
+      String argument = words.size() > 1 ? words.get(1) : "";
+      switch (words.getFirst()) {
+        case "is" -> assertSettings(argument);
+        case "annotation" -> annotate(argument);
+        case "configMap" -> setInConfigMap(argument);
+        case "after" -> node.advance(Duration.ofSeconds(Long.parseLong(argument)));
+        case "stable", "migrating" ->
+            List.of(node, leaving)
+                .forEach(
+                    one ->
+                        one.cluster(
+                            Integer.parseInt(argument),
+                            words.getLast(),
+                            words.contains("migrating")));
+        case "leavingPodMigrates" -> leaving.cluster(3, "A", true);
+        case "limit" -> node.set(LIMIT, Integer.parseInt(argument));
+        case "threads" -> node.set(THREADS, Integer.parseInt(argument));
+        case "hold" ->
+            node.set(LIMIT, MigrationRequest.holdUntil(Integer.parseInt(argument)).value());
+        case "request" -> node.set(LIMIT, Objects.requireNonNull(REQUESTS.get(argument)).value());
+        case "away" -> run("hold 3; after 20; migrating 2 B; is held");
+        case "fast" -> run("migrating 3 B; request FASTEST; is 168/8/0");
+        case "kill" -> kill();
+        case "noAgent" -> {
+          hasAgent = false;
+          kill();
+        }
+        case "hook" -> {
+          runHook();
+          assertSettings(argument);
+          assertThat(leaving.settings()).isEqualTo(SETTINGS.get("own"));
+        }
+        default -> throw new IllegalArgumentException("unknown step " + words);
       }
-      return config.entrySet().stream()
-          .filter(entry -> entry.getKey().startsWith(context + ";"))
-          .map(entry -> entry.getKey().substring(context.length() + 1) + "=" + entry.getValue())
-          .collect(Collectors.joining(";"));
     }
 
-    private String setConfig(String assignment) {
-      int sign = assignment.lastIndexOf('=');
-      config.put(assignment.substring(0, sign), Integer.parseInt(assignment.substring(sign + 1)));
-      writes.incrementAndGet();
-      return "ok";
+    private void assertSettings(String expected) {
+      assertThat(node.settings())
+          .as("with %s", node.statistics())
+          .isEqualTo(SETTINGS.getOrDefault(expected, expected));
+    }
+  }
+
+  @Nested
+  class InTheModel extends Contract {
+    private String annotation = "unlimited";
+    private Optional<String> configMap = Optional.empty();
+    private final SimulatedMigrationAgent agent = new SimulatedMigrationAgent(node, this::maxHold);
+
+    private Optional<Duration> maxHold() {
+      return ProjectedFiles.migrationHold(annotation, () -> configMap);
+    }
+
+    @Override
+    void annotate(String text) {
+      annotation = text;
+    }
+
+    @Override
+    void setInConfigMap(String text) {
+      configMap = Optional.of(text);
+    }
+
+    @Override
+    void runHook() {
+      PreStopHook hook = new PreStopHook(leaving, List.of(node), maxHold());
+      while (!hook.poll()) {
+        if (hasAgent) {
+          agent.step();
+        }
+      }
+    }
+
+    /** The script must behave as if it had not been killed, so the model just continues. */
+    @Override
+    void kill() {}
+
+    @Override
+    void letAgentAct() {
+      agent.step();
+    }
+  }
+
+  /** Also has the cases that the model cannot express. */
+  @Nested
+  @Tag("full")
+  class InBash extends Contract {
+    private final WireServers servers = new WireServers();
+    private final Path folder;
+    private final AerospikeEndpoint nodeAddress;
+    private final AerospikeEndpoint leavingAddress;
+    private final AgentScripts scripts;
+    private volatile UnaryOperator<String> forgery = UnaryOperator.identity();
+
+    InBash(@TempDir Path folder) throws IOException {
+      this.folder = folder;
+      nodeAddress = servers.startOther("demo-0-0", command -> forgery.apply(node.respond(command)));
+      leavingAddress = servers.startOther("demo-0-1", leaving::respond);
+      scripts = new AgentScripts(folder, List.of(nodeAddress, leavingAddress));
+    }
+
+    @BeforeEach
+    void startAgent() throws IOException {
+      annotate("unlimited");
+      scripts.startAgent(nodeAddress);
+      letAgentAct();
+    }
+
+    @AfterEach
+    void stop() {
+      scripts.close();
+      servers.close();
+    }
+
+    @Override
+    void annotate(String text) throws IOException {
+      scripts.annotate(text);
+    }
+
+    @Override
+    void setInConfigMap(String text) throws IOException {
+      scripts.setInConfigMap(text);
+    }
+
+    @Override
+    void runHook() throws Exception {
+      scripts.leave(leavingAddress);
+    }
+
+    @Override
+    void kill() throws IOException {
+      scripts.close();
+      if (hasAgent) {
+        scripts.startAgent(nodeAddress);
+      }
+    }
+
+    @Override
+    void letAgentAct() {
+      node.awaitScript();
+    }
+
+    @Test
+    void unreadableAnnotationDoesNotEndAHold() throws Exception {
+      run("configMap 0; away");
+
+      Files.delete(folder.resolve("seconds"));
+
+      run("after 600; is held");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void continuesWhenItIsKilledAfterAnyWrite(int writes) throws Exception {
+      killAfter(writes, () -> node.set(LIMIT, MigrationRequest.holdUntil(3).value()));
+      run("migrating 2 B; is held");
+
+      killAfter(writes, () -> node.cluster(3, "C", true));
+      run("is own");
+    }
+
+    private void killAfter(int writes, Runnable cause) throws IOException {
+      node.failAfter(writes);
+      cause.run();
+      AgentNode.awaitThat(node::fails);
+      kill();
+      node.failAfter(Integer.MAX_VALUE);
+      letAgentAct();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+        strings = {
+          MigrationRequest.INCOMING,
+          MigrationRequest.THREADS,
+          "cluster_size",
+          "uptime",
+          "migrate_partitions_remaining"
+        })
+    void runsNoCommandFromAResponseAndReconnects(String field) throws Exception {
+      run("hold 3");
+
+      forgery =
+          response ->
+              response.replaceAll(
+                  field + "=[0-9]+", Matcher.quoteReplacement(field + "=" + plantedCommand()));
+      letAgentAct();
+      if (MigrationRequest.PARAMETERS.contains(field)) {
+        runHook();
+      }
+      forgery = UnaryOperator.identity();
+
+      assertThat(folder.resolve("ran")).doesNotExist();
+      run("is held; after 120; is own");
+    }
+
+    @Test
+    void runsNoCommandFromItsStateFile() throws Exception {
+      Files.writeString(
+          folder.resolve("demo-0-0.migrations"),
+          "away 7 %1$s 0 3 0\n%1$s 1 1\n".formatted(plantedCommand()));
+
+      run("kill");
+
+      assertThat(folder.resolve("ran")).doesNotExist();
+    }
+
+    private String plantedCommand() {
+      return "a[$(>" + folder.resolve("ran") + ")]";
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 10})
+    void growingWriteQueueSlowsDownTheSendersToo(int blocks) throws Exception {
+      leaving.set(LIMIT, MigrationRequest.FASTEST.value());
+      run("fast");
+
+      node.writeQueue(blocks);
+
+      run("after 1; is own");
+      AgentNode.awaitThat(() -> leaving.get(LIMIT) == MigrationRequest.RESTORE.value());
     }
   }
 }

@@ -2,6 +2,8 @@ package io.acko.adapters.aerospike.info;
 
 import static org.awaitility.Awaitility.await;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import java.nio.file.Path;
@@ -23,7 +25,7 @@ class ProcessServersAgentTest {
         AgentScripts scripts = new AgentScripts(folder, cluster.addresses())) {
       List<AerospikeEndpoint> staying = cluster.addresses().subList(0, 2);
       awaitAll(cluster.addresses(), node -> !node.migrations().arePending());
-      scripts.annotate("300");
+      scripts.annotate("unlimited");
       for (AerospikeEndpoint server : staying) {
         scripts.startAgent(server);
       }
@@ -34,7 +36,10 @@ class ProcessServersAgentTest {
 
       scripts.annotate("1");
       awaitAll(
-          staying, node -> node.migrationRequest().isEmpty() && !node.migrations().arePending());
+          staying,
+          node ->
+              node.service().config().has(RunningConfig.SERVICE, MigrationRequest.INCOMING, "4")
+                  && !node.migrations().arePending());
     }
   }
 

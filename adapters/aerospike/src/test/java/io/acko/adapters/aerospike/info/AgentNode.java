@@ -1,0 +1,153 @@
+package io.acko.adapters.aerospike.info;
+
+import static org.awaitility.Awaitility.await;
+
+import io.acko.adapters.simulation.aerospike.AgentServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/** A server whose cluster and clock a test sets, for both the agent's script and its model. */
+final class AgentNode implements AgentServer {
+  /** Enough for the script to end its current step and take another one. */
+  private static final int READS_TO_SETTLE = 10;
+
+  private final AtomicInteger reads = new AtomicInteger();
+  private final Map<String, Integer> config = new TreeMap<>();
+  private Statistics statistics = new Statistics(3, "A", false, Duration.ofHours(1));
+  private int writeQueue;
+  private int writesUntilFailure = Integer.MAX_VALUE;
+
+  /** No value is a default, so restoring a default fails. */
+  AgentNode() {
+    set(LIMIT, 7);
+    set(THREADS, 3);
+    namespaces().forEach(name -> set(Setting.sleepOf(name), 50));
+  }
+
+  @Override
+  public synchronized int get(Setting setting) {
+    return config.getOrDefault(path(setting), -1);
+  }
+
+  @Override
+  public synchronized void set(Setting setting, int value) {
+    config.put(path(setting), value);
+  }
+
+  private static String path(Setting setting) {
+    return setting.namespace().map("namespace;namespace="::concat).orElse("service")
+        + ";"
+        + setting.name();
+  }
+
+  @Override
+  public List<String> namespaces() {
+    return List.of("a", "b");
+  }
+
+  @Override
+  public synchronized Statistics statistics() {
+    return statistics;
+  }
+
+  @Override
+  public boolean isStable() {
+    return !statistics().migrates();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return true;
+  }
+
+  synchronized void cluster(int size, String key, boolean migrates) {
+    statistics = new Statistics(size, key, migrates, statistics.uptime());
+  }
+
+  synchronized void advance(Duration time) {
+    statistics =
+        new Statistics(
+            statistics.size(),
+            statistics.key(),
+            statistics.migrates(),
+            statistics.uptime().plus(time));
+  }
+
+  synchronized void writeQueue(int blocks) {
+    writeQueue = blocks;
+  }
+
+  /** Applies this many more writes, and answers the last one and all later commands with errors. */
+  synchronized void failAfter(int writes) {
+    writesUntilFailure = writes;
+  }
+
+  synchronized boolean fails() {
+    return writesUntilFailure == 0;
+  }
+
+  /** Returns limit/threads/sleep, with one sleep for each namespace if they differ. */
+  synchronized String settings() {
+    String sleep =
+        namespaces().stream()
+            .map(name -> String.valueOf(get(Setting.sleepOf(name))))
+            .distinct()
+            .collect(Collectors.joining(","));
+    return get(LIMIT) + "/" + get(THREADS) + "/" + sleep;
+  }
+
+  /** Returns once the script has acted on the present state. */
+  void awaitScript() {
+    int enough = reads.get() + READS_TO_SETTLE;
+    awaitThat(() -> reads.get() >= enough);
+  }
+
+  static void awaitThat(Callable<Boolean> condition) {
+    await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofSeconds(30)).until(condition);
+  }
+
+  synchronized String respond(String command) {
+    if (fails()) {
+      return "ERROR::timeout";
+    }
+    String argument = command.substring(command.indexOf('=') + 1);
+    return switch (command.split(":", 2)[0]) {
+      case "get-config" -> getConfig(argument);
+      case "set-config" -> setConfig(argument);
+      case "statistics" ->
+          "cluster_size=%d;cluster_key=%s;uptime=%d;migrate_partitions_remaining=%d"
+              .formatted(
+                  statistics.size(),
+                  statistics.key(),
+                  statistics.uptime().toSeconds(),
+                  isStable() ? 0 : 900);
+      case "cluster-stable" -> isStable() ? statistics.key() : "ERROR:7:unstable cluster";
+      case "namespaces" -> String.join(";", namespaces());
+      case "namespace/a" -> "objects=5";
+      case "namespace/b" -> "objects=5;storage-engine.file[0].write_q=" + writeQueue;
+      default -> "ERROR:4:unrecognized command";
+    };
+  }
+
+  private String getConfig(String context) {
+    if (context.equals("service")) {
+      reads.incrementAndGet();
+    }
+    return config.entrySet().stream()
+        .filter(entry -> entry.getKey().startsWith(context + ";"))
+        .map(entry -> entry.getKey().substring(context.length() + 1) + "=" + entry.getValue())
+        .collect(Collectors.joining(";"));
+  }
+
+  private String setConfig(String assignment) {
+    int sign = assignment.lastIndexOf('=');
+    config.put(assignment.substring(0, sign), Integer.parseInt(assignment.substring(sign + 1)));
+    writesUntilFailure--;
+    return fails() ? "ERROR::timeout" : "ok";
+  }
+}
