@@ -353,7 +353,7 @@ final class Kubelet implements StoreChange.Listener {
           pod.pod().running() ? Duration.ofSeconds(Math.max(1, grace)) : Duration.ofSeconds(1);
       Duration least =
           most.compareTo(Duration.ofSeconds(1)) > 0 ? FASTEST_END : Duration.ofMillis(50);
-      if (files.migrationHold(pod, engine.now()).isPositive()) {
+      if (files.migrationHold(pod, engine.now()).filter(Duration::isZero).isEmpty()) {
         least = Collections.min(List.of(most, least.plus(MigrationAgent.HOOK_TIMEOUT)));
       }
       update(pod, state -> state.probed(false, isGated(pod), engine.now()));
