@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 /**
  * A restart during which the other nodes hold migrations (ADR 0096).
  *
- * @param deadline how long after the pod has left the copying begins anyway
+ * @param deadline how long after the pod has left the copying begins anyway; empty if the spec sets
+ *     no {@code maxMigrationHold}
  * @param namespaces the replicated namespaces of the pod
  */
-public record PlannedHold(String pod, Duration deadline, List<Namespace> namespaces) {
+public record PlannedHold(String pod, Optional<Duration> deadline, List<Namespace> namespaces) {
   public PlannedHold {
     namespaces = List.copyOf(namespaces);
   }
@@ -35,8 +36,7 @@ public record PlannedHold(String pod, Duration deadline, List<Namespace> namespa
 
   /** Returns the hold for the restart in this context; empty if the servers copy at once. */
   static Optional<PlannedHold> of(SafetyContext restart, ClusterCapacity cluster) {
-    Duration deadline = MigrationHold.desired(restart.observed(), cluster);
-    if (deadline.isZero()
+    if (MigrationHold.desired(restart.observed(), cluster).isZero()
         || restart.effect().endsStall()
         || cluster.whileAway(restart.targets()).exhaustsMemory()) {
       return Optional.empty();
@@ -56,6 +56,7 @@ public record PlannedHold(String pod, Duration deadline, List<Namespace> namespa
         namespaces.add(new Namespace(name, copies, inMemory, refilled.contains(name)));
       }
     }
+    Optional<Duration> deadline = restart.spec().lifecycle().migrations().maxHold();
     return Optional.of(new PlannedHold(restart.targets().getFirst(), deadline, namespaces));
   }
 }

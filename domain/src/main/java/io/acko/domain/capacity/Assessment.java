@@ -38,6 +38,20 @@ public record Assessment(
         loads, after, change == Change.RESTORE ? Forecast.Margin.NONE : Forecast.Margin.INCLUDED);
   }
 
+  /**
+   * Returns the usage that the nodes will really have. Under a hold they make no copy, so they keep
+   * their present share, whereas {@link #forecast} is the usage with the copy.
+   */
+  public Forecast expected() {
+    if (!isHeld()) {
+      return forecast();
+    }
+    return new Forecast(
+        before.forecast().usages().stream()
+            .filter(usage -> after.node(usage.pod()).isPresent())
+            .toList());
+  }
+
   /** Returns the limits that the change would reach, or exceed further. */
   public List<Usage> breaches() {
     Forecast forecast = forecast();

@@ -196,8 +196,7 @@ final class Measurement {
       NodeStorage storage = storage(namespace.getKey(), namespace.getValue());
       ObservedStorageUsage usage = namespace.getValue().storage();
       namespaces.put(namespace.getKey(), storage);
-      memoryOfRecords +=
-          storage.memoryBytes(value(usage.usedBytes()), value(usage.contents().indexBytes()));
+      memoryOfRecords += storage.memoryBytes(value(usage.contents().indexBytes()));
     }
     return new NodeCapacity(
         server.pod(),
@@ -215,9 +214,9 @@ final class Measurement {
     ObservedStorageUsage usage = namespace.storage();
     NamespaceLimits limits = NamespaceLimits.of(usage);
     double used = value(usage.usedBytes());
-    double overhead = Math.max(0, usage.occupiedBytes() - used);
+    OccupiedBlocks blocks = new OccupiedBlocks(used, Math.max(0, usage.occupiedBytes() - used));
     if (limits.medium() == NamespaceLimits.Medium.MEMORY) {
-      return new NodeStorage(limits, overhead, 0, 0);
+      return new NodeStorage(limits, blocks, 0, 0);
     }
     double peakShare =
         status(name).map(one -> one.diskPeak().loadableBytes(namespace.share())).orElse(0.0);
@@ -235,7 +234,7 @@ final class Measurement {
     double withEvicted = Math.min(room, deleted + contents.evictions() * recordBytes);
     return new NodeStorage(
         limits,
-        overhead,
+        blocks,
         usage.hasEvictionCutoff() ? Math.min(room, deleted) : withEvicted,
         withEvicted);
   }

@@ -35,6 +35,9 @@ public record NamespaceLimits(
   private static final int STRIPES = 8;
   private static final int RESERVED_BLOCKS_ON_DISK = 8;
 
+  /** Masters, replicas and defragmentation each fill their own block. */
+  private static final int OPEN_BLOCKS = 3;
+
   /** One raw device of an arbitrary size, for comparing two configurations. */
   static final NamespaceLimits UNMEASURED =
       new NamespaceLimits(Medium.DEVICES, 1, 1L << 40, /* inMemory= */ false, Map.of(), Map.of());
@@ -139,6 +142,10 @@ public record NamespaceLimits(
   long writableBytes() {
     return totalBytes
         - BLOCK_BYTES * parts * (medium == Medium.MEMORY ? 1 : RESERVED_BLOCKS_ON_DISK);
+  }
+
+  long openBlockBytes() {
+    return BLOCK_BYTES * parts * OPEN_BLOCKS;
   }
 
   /** Each part has an open block, and one on disk also a header. */

@@ -14,7 +14,11 @@ final class NodeForecast {
   private final List<Held> namespaces = new ArrayList<>();
   private final List<Usage> usages = new ArrayList<>();
 
-  private record Held(String name, NodeStorage storage, Load load, double occupiedBytes) {
+  private record Held(String name, NodeStorage storage, Load load) {
+    double occupiedBytes() {
+      return storage.blocks().bytes();
+    }
+
     long setting(CapacitySetting setting) {
       return storage.limits().get(setting);
     }
@@ -56,12 +60,15 @@ final class NodeForecast {
     return usages;
   }
 
-  /** Dead records that a cold start loads were part of the overhead until then. */
-  private static Held held(String name, NodeStorage storage, Load share, double dead) {
+  /** A node that starts finds removed records in its own blocks. The others store them anew. */
+  private Held held(String name, NodeStorage storage, Load share, double dead) {
     Load load = share.plusBytes(dead);
-    double overhead =
-        Math.max((double) storage.limits().leastOverheadBytes(), storage.overheadBytes() - dead);
-    return new Held(name, storage, load, load.dataBytes() + overhead);
+    NamespaceLimits limits = storage.limits();
+    OccupiedBlocks blocks =
+        node.starts()
+            ? storage.blocks().migratedTo(share, limits).reviving(dead, limits)
+            : storage.blocks().migratedTo(load, limits);
+    return new Held(name, storage.withBlocks(blocks), load);
   }
 
   private void addEviction(Held held) {
@@ -132,8 +139,7 @@ final class NodeForecast {
     NodeMemory memory = node.memory();
     double ofAll =
         namespaces.stream()
-            .mapToDouble(
-                one -> one.storage().memoryBytes(one.load().dataBytes(), one.load().indexBytes()))
+            .mapToDouble(one -> one.storage().memoryBytes(one.load().indexBytes()))
             .sum();
     add(
         held,

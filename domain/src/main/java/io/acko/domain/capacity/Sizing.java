@@ -76,8 +76,11 @@ public final class Sizing {
 
   private static boolean acceptsWrites(NamespaceLimits limits, long dataBytes, long fillPercent) {
     double fragments = (double) dataBytes * (100 - fillPercent) / fillPercent;
-    double open = (double) NodeStorage.OPEN_BLOCKS * limits.parts() * NamespaceLimits.BLOCK_BYTES;
-    NodeStorage storage = new NodeStorage(limits, fragments + open, 0, 0);
+    NodeStorage storage =
+        NodeStorage.empty(limits)
+            .withBlocks(
+                new OccupiedBlocks(
+                    (double) dataBytes, fragments + (double) limits.openBlockBytes()));
     return usages(Map.of("", storage), Map.of("", Load.of(0, dataBytes))).stream()
         .noneMatch(usage -> usage.isReached() && !usage.evicts());
   }

@@ -66,7 +66,10 @@ public record Usage(
           "have %d%% of its blocks free, and %s is %d"
               .formatted(Math.max(0, 100 - percent()), setting, 100 - allowedPercent());
       case FREE_BLOCKS ->
-          "occupy %d%% of its blocks, and %d%% are writable".formatted(percent(), allowedPercent());
+          expected > whole
+              ? "need more blocks than it has"
+              : "occupy %d%% of its blocks, and %d%% are writable"
+                  .formatted(percent(), allowedPercent());
       case INDEXES, POD_MEMORY ->
           "use %d%% of %s (%d MiB)".formatted(percent(), setting, Math.round(whole / MEBIBYTE));
       case SET_RECORDS, SET_BYTES -> "use %d%% of %s of set %s".formatted(percent(), setting, set);

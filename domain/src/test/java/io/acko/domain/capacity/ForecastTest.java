@@ -93,7 +93,9 @@ class ForecastTest {
         cluster.starting(
             LAST,
             node ->
-                node.withStorage(NAME, one -> new NodeStorage(one.limits(), 0, 0, 3 * DATA))
+                node.withStorage(
+                        NAME,
+                        one -> new NodeStorage(one.limits(), OccupiedBlocks.NONE, 0, 3 * DATA))
                     .restarted(List.of()));
 
     assertThat(start.advice()).doesNotContain("eviction-reset");
@@ -121,7 +123,10 @@ class ForecastTest {
                 withDeadRecords,
                 node ->
                     node.withStorage(
-                        NAME, one -> new NodeStorage(one.limits(), 0, DATA / 3, DATA / 3)));
+                        NAME,
+                        one ->
+                            new NodeStorage(
+                                one.limits(), OccupiedBlocks.NONE, DATA / 3, DATA / 3)));
     return cluster
         .with(layout)
         .starting(
@@ -149,7 +154,11 @@ class ForecastTest {
             .starting(
                 LAST,
                 node ->
-                    node.withStorage(NAME, one -> new NodeStorage(one.limits(), GIB, 0, 0))
+                    node.withStorage(
+                            NAME,
+                            one ->
+                                new NodeStorage(
+                                    one.limits(), new OccupiedBlocks(DATA * 2 / 3, GIB), 0, 0))
                         .restarted(List.of()));
 
     assertThat(start.breaches()).extracting(Usage::limit).containsExactly(limit);
@@ -273,7 +282,7 @@ class ForecastTest {
     return new NodeCapacity(
         pod,
         new Reading.Known<>(pod),
-        Map.of(NAME, new NodeStorage(limits, 0, DATA / 3, DATA / 3)),
+        Map.of(NAME, new NodeStorage(limits, OccupiedBlocks.NONE, DATA / 3, DATA / 3)),
         memory,
         false);
   }

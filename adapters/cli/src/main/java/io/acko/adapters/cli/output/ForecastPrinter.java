@@ -14,7 +14,6 @@ import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,7 @@ final class ForecastPrinter {
 
   /** The steps of a rollout are alike, so a figure is printed again only if it is higher. */
   private static void printStep(TextWriter writer, Assessment step, Map<List<?>, Long> highest) {
-    List<Usage> peaks = step.forecast().peaks();
+    List<Usage> peaks = step.expected().peaks();
     List<Usage> shown = new ArrayList<>();
     for (Usage usage : peaks) {
       List<?> subject =
@@ -70,10 +69,13 @@ final class ForecastPrinter {
     if (shown.isEmpty()) {
       return;
     }
-    writer.text("  ", step.circumstances());
+    writer.text(
+        "  ",
+        step.situation()
+            + (step.isHeld() ? " (a copy of its records would not fit, so it is not made)" : ""));
     for (Usage usage : shown) {
       writer.item(
-          usage.isReached() && !step.isHeld() ? "  !  " : "     ",
+          usage.isReached() ? "  !  " : "     ",
           "namespace " + usage.namespace() + " would " + usage.describe());
     }
   }
@@ -93,7 +95,7 @@ final class ForecastPrinter {
       return;
     }
     String pods = holds.stream().map(PlannedHold::pod).collect(Collectors.joining(", "));
-    Duration longest = Collections.max(holds.stream().map(PlannedHold::deadline).toList());
+
     writer.section("migrations are held");
     writer.text(
         "  ",
@@ -103,10 +105,17 @@ final class ForecastPrinter {
         .flatMap(hold -> hold.namespaces().stream())
         .distinct()
         .forEach(namespace -> writer.item("  !  ", describe(namespace)));
-    writer.item(
-        "  !  ",
-        "if a pod is not back after %s (spec.lifecycle.maxMigrationHold), the hold ends, and the copying may stop writes"
-            .formatted(ChangeProgress.text(longest)));
+    preview
+        .forecast()
+        .holdDeadline()
+        .ifPresent(deadline -> writer.item("  !  ", afterDeadline(deadline)));
+  }
+
+  private String afterDeadline(Duration deadline) {
+    return "if a pod is not back after %s (spec.lifecycle.maxMigrationHold), the other nodes copy its records%s"
+        .formatted(
+            ChangeProgress.text(deadline),
+            preview.forecast().heldCopyStopsWrites() ? ", and writes stop" : "");
   }
 
   private static String describe(PlannedHold.Namespace namespace) {
@@ -147,6 +156,13 @@ final class ForecastPrinter {
     if (!preview.forecast().holds().isEmpty()) {
       clauses.add("migrations are held, so some records lack a replica while a pod is away");
     }
+    if (preview.forecast().heldCopyStopsWrites()) {
+      preview
+          .forecast()
+          .holdDeadline()
+          .map(ChangeProgress::text)
+          .ifPresent(time -> clauses.add("writes stop if a pod is away for more than " + time));
+    }
     if (has(ChangeRisk.Type.DOWNTIME)) {
       clauses.add("it causes downtime");
     }
@@ -158,14 +174,37 @@ final class ForecastPrinter {
     writer.flush();
   }
 
-  private static String headline(PlanVerdict verdict) {
+  private String headline(PlanVerdict verdict) {
     return switch (verdict) {
-      case WOULD_PROCEED -> "would proceed; no risk of data loss found";
+      case WOULD_PROCEED -> proceeding() + "; no risk of data loss found";
       case UNKNOWN -> "UNKNOWN";
       case WOULD_WAIT -> "WOULD WAIT";
       case COULD_LOSE_DATA -> "COULD LOSE DATA";
       case ERROR -> "WOULD BE REJECTED";
     };
+  }
+
+  /**
+   * The operator does not wait at every limit: a restart may add room, the user may have consented,
+   * a cache may evict, or the limit may be reached without the change too.
+   */
+  private String proceeding() {
+    List<Usage> stopping = preview.forecast().stoppingWrites();
+    if (!stopping.isEmpty()) {
+      return "WOULD STOP WRITES at " + limits(stopping) + ", and the operator would not wait";
+    }
+    List<Usage> reached = preview.forecast().reached();
+    if (!reached.isEmpty()) {
+      return "would proceed, although the forecast reaches " + limits(reached);
+    }
+    return "would proceed";
+  }
+
+  private static String limits(List<Usage> usages) {
+    return usages.stream()
+        .map(usage -> usage.limit().setting() + " of namespace " + usage.namespace())
+        .distinct()
+        .collect(Collectors.joining(" and "));
   }
 
   private boolean schedulesPods() {

@@ -13,6 +13,7 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import java.util.ArrayList;
@@ -37,6 +38,12 @@ public final class PlanDocument {
             .put("pods", array(preview.pods(), PlanDocument::pod))
             .put("risks", array(preview.risks(), PlanDocument::risk))
             .put("waits", array(forecast.waits(), PlanDocument::problem))
+            .put(
+                "stopsWrites",
+                forecast
+                    .steps()
+                    .known()
+                    .map(_ -> JsonValue.of(!forecast.stoppingWrites().isEmpty())))
             .put("holds", array(forecast.holds(), PlanDocument::hold))
             .put(
                 "forecast", forecast.steps().known().map(steps -> array(steps, PlanDocument::step)))
@@ -116,7 +123,7 @@ public final class PlanDocument {
   private static JsonObject hold(PlannedHold hold) {
     return JsonObject.build()
         .put("pod", hold.pod())
-        .put("deadlineSeconds", hold.deadline().toSeconds())
+        .put("deadlineSeconds", hold.deadline().map(deadline -> JsonValue.of(deadline.toSeconds())))
         .put("namespaces", array(hold.namespaces(), PlanDocument::copies))
         .build();
   }
@@ -131,7 +138,7 @@ public final class PlanDocument {
   }
 
   private static JsonObject step(Assessment step) {
-    Forecast forecast = step.forecast();
+    Forecast forecast = step.expected();
     return JsonObject.build()
         .put("step", step.situation())
         .put("held", step.isHeld())

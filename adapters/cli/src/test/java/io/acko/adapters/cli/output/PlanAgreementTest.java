@@ -91,17 +91,45 @@ class PlanAgreementTest {
     assertThat(printed(preview).replaceAll("\\s+", " "))
         .containsSubsequence(
             "one running copy, only in memory",
-            "5m",
-            "may stop writes",
-            "if the hold of migrations ends")
-        .doesNotContain("! namespace test would");
+            "would not fit, so it is not made",
+            "verdict: would proceed;")
+        .containsPattern("not made\\) namespace test would use 5\\d% of its storage")
+        .doesNotContain("! namespace test would", "maxMigrationHold", "writes stop");
+    assertThat(json.objects("forecast").flatMap(step -> step.objects("limits")))
+        .noneMatch(limit -> limit.isTrue("reached"));
+    assertThat(json.get("stopsWrites")).contains(JsonValue.of(false));
     assertThat(json.objects("holds"))
         .hasSize(3)
-        .allMatch(hold -> hold.get("deadlineSeconds").equals(Optional.of(JsonValue.of(300))));
+        .allMatch(hold -> hold.get("deadlineSeconds").isEmpty());
     assertThat(json.objects("forecast"))
         .extracting(step -> step.isTrue("held"))
         .startsWith(true, false);
     requireCompletion();
+  }
+
+  @Test
+  void holdWithADeadlineWarnsThatWritesStop() {
+    createFilled(3, 55);
+    spec.image(IMAGE).maxMigrationHold(Duration.ofMinutes(5));
+    ChangePreview preview = plan();
+    PlanDocument document = new PlanDocument();
+    document.add(preview);
+
+    assertThat(printed(preview).replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "not back after 5m", "and writes stop", "verdict:", "away for more than 5m");
+    assertThat(document.toJson().objects("clusters").flatMap(one -> one.objects("holds")))
+        .extracting(hold -> hold.get("deadlineSeconds"))
+        .containsOnly(Optional.of(JsonValue.of(300)));
+  }
+
+  @Test
+  void verdictNamesALimitThatIsReachedWithoutTheChangeToo() {
+    createFilled(2, 69);
+    spec.image(IMAGE);
+
+    assertThat(printed(plan()))
+        .contains("verdict: would proceed, although the forecast reaches stop-writes-used-pct");
   }
 
   @Test
@@ -126,7 +154,7 @@ class PlanAgreementTest {
         .isEqualTo(
             new PlannedHold(
                 "demo-0-2",
-                Duration.ofMinutes(10),
+                Optional.empty(),
                 List.of(
                     new PlannedHold.Namespace(
                         "test", 1, /* onlyInMemory= */ false, /* refilled= */ true))));
@@ -225,6 +253,9 @@ class PlanAgreementTest {
     spec.storageEngine(engine(4 * DATA_SIZE));
     forbidHolds();
 
+    assertThat(printed(plan()))
+        .contains("verdict: WOULD STOP WRITES")
+        .doesNotContain("would proceed");
     assertThat(requireCompletion().risks())
         .extracting(ChangeRisk::type)
         .containsExactly(ChangeRisk.Type.DOWNTIME);

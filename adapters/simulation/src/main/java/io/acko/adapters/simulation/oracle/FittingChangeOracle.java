@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.aerospike.server.WriteBlocks;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   private Optional<Sizing> applied = Optional.empty();
 
   /** The usage of the fullest node and its limit, both in percent. */
-  private record Level(double used, long limit) {
+  private record Level(double used, double limit) {
     boolean hasRoom() {
       return limit == 0 || used + MARGIN < limit;
     }
@@ -225,13 +226,29 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
         budget == 0 ? 0 : 100.0 * StorageUsage.INDEX_ENTRY_BYTES / budget;
 
     return List.of(
-        new Level(data, sizing.get(Setting.STOP_WRITES_PERCENT)),
-        new Level(data + dead * percentPerRecord, 100 - sizing.get(Setting.AVAILABLE_PERCENT)),
+        new Level(data, (double) sizing.get(Setting.STOP_WRITES_PERCENT)),
+        new Level(
+            data + dead * percentPerRecord,
+            (100 - sizing.get(Setting.AVAILABLE_PERCENT)) * blockFill()),
         new Level(records * indexPercentPerRecord, 100),
         new Level(
-            recordsAfterHold * percentPerRecord, evicts ? sizing.get(Setting.EVICT_PERCENT) : 0),
+            recordsAfterHold * percentPerRecord,
+            evicts ? (double) sizing.get(Setting.EVICT_PERCENT) : 0),
         new Level(
             recordsAfterHold * indexPercentPerRecord,
-            evicts ? sizing.get(Setting.EVICT_INDEXES_PERCENT) : 0));
+            evicts ? (double) sizing.get(Setting.EVICT_INDEXES_PERCENT) : 0));
+  }
+
+  /**
+   * Returns the live part of the occupied blocks. Clients that have fragmented the present records
+   * will fragment those that arrive too, so a change fits only if there is room for that.
+   */
+  private double blockFill() {
+    WriteBlocks blocks = WriteBlocks.of(mesh.running().getFirst(), "test");
+    boolean fragmented =
+        mesh.running().stream()
+            .anyMatch(server -> server.namespaces().getFirst().overwritten() > 0);
+    return blocks.recordBytes()
+        / (fragmented ? blocks.perOverwrittenRecord() : blocks.perFreshRecord());
   }
 }

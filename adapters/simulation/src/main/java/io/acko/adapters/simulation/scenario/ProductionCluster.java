@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.aerospike.data.Placement;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.aerospike.server.WriteBlocks;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.oracle.Sizing;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
@@ -21,6 +22,19 @@ final class ProductionCluster {
   private static final int STOP_WRITES_PERCENT = 70;
   private static final int AVAILABLE_PERCENT = 5;
 
+  /**
+   * Large records get this many times the storage. The file can still double twice within 2 TiB.
+   */
+  private static final int LARGE_SCALE = 128;
+
+  /** With less data, a partition would have too few large records. */
+  private static final int LEAST_LARGE_PERCENT = 25;
+
+  private static final int DEFRAG_PERCENT = 50;
+
+  /** The most that the records occupy of the blocks at first, so that no limit is reached. */
+  private static final int OCCUPIED_PERCENT = 88;
+
   /** Leaves room on the PVCs for every larger file. */
   private static final int PVC_FACTOR = 25;
 
@@ -32,14 +46,25 @@ final class ProductionCluster {
   private final int fillPercent;
   private final int ttlPercent;
   private final int recordBytes;
+  private final boolean pvcs;
+  private final boolean fragmented;
+  private final boolean largeRecords;
   private final Duration coldStart;
 
   ProductionCluster(SimulationEnvironment env) {
     this.env = env;
     random = env.engine().seed().stream("production");
-    fillPercent = number("fill percent", between(5, STOP_WRITES_PERCENT - 2), 5);
+    int drawnPercent = number("fill percent", between(5, STOP_WRITES_PERCENT - 2), 5);
     ttlPercent = number("ttl percent", sometimes(0.75, between(10, 100)), 100);
-    recordBytes = number("record bytes", between(256, 2048), 1024);
+    int smallBytes = number("record bytes", between(256, 2048), 1024);
+    RandomStream blocks = env.engine().seed().stream("blocks");
+    fragmented = env.faultScheduler().flag("cluster", "fragmented", blocks.happens(0.5));
+    pvcs = flag("pvcs", 0.6);
+    largeRecords =
+        env.faultScheduler().flag("cluster", "large records", blocks.happens(0.3)) && pvcs;
+    int largeKibibytes = 1024 + blocks.nextInt(3072);
+    recordBytes = largeRecords ? 1024 * number("record KiB", largeKibibytes, 3072) : smallBytes;
+    fillPercent = Math.clamp(drawnPercent, largeRecords ? LEAST_LARGE_PERCENT : 0, mostPercent());
     coldStart =
         env.faultScheduler()
             .time(
@@ -54,8 +79,8 @@ final class ProductionCluster {
     chooseMigrations();
     env.user()
         .spec()
-        .pvcs(flag("pvcs", 0.6))
-        .storageFactor(PVC_FACTOR)
+        .pvcs(pvcs)
+        .storageFactor(PVC_FACTOR * scale())
         .expiration(flag("expiration", 0.5));
     int indexPercent = number("index percent", sometimes(0.4, between(20, 95)), 0);
     int evictPercent = sometimes(0.4, between(fillPercent + 1, STOP_WRITES_PERCENT - 1));
@@ -64,7 +89,7 @@ final class ProductionCluster {
         new Sizing(Map.of())
             .with(Setting.PODS, number("size", between(2, 4), 3))
             .with(Setting.REPLICAS, 2)
-            .with(Setting.STORAGE_BYTES, STORAGE_BYTES)
+            .with(Setting.STORAGE_BYTES, STORAGE_BYTES * scale())
             .with(Setting.STOP_WRITES_PERCENT, STOP_WRITES_PERCENT)
             .with(Setting.AVAILABLE_PERCENT, AVAILABLE_PERCENT)
             .with(Setting.EVICT_PERCENT, number("evict percent", evictPercent, 0));
@@ -117,7 +142,10 @@ final class ProductionCluster {
         Collections.max(placement.held(BulkRecords.PARTITIONS, spec.replicationFactor()).values());
     long live = recordsIn(fillPercent) / partitions;
     long expiring = Math.ceilDiv(live * ttlPercent, 100);
-    long dead = hasEvicted && spec.hasPvcs() ? recordsIn(deadPercent) / partitions : 0;
+    long dead =
+        hasEvicted && spec.hasPvcs()
+            ? recordsIn(Math.min(deadPercent, mostPercent() - fillPercent)) / partitions
+            : 0;
     mesh.setRecordBytes(recordBytes);
     mesh.fill(
         new BulkRecords(
@@ -128,6 +156,9 @@ final class ProductionCluster {
                 env.engine().now().plus(FIRST_EXPIRATION),
                 coldStart)));
 
+    if (fragmented) {
+      mesh.fragment();
+    }
     // The statistics prove that no record has a TTL only while their number stays the same.
     if (ttlPercent == 0) {
       load.beginUpdates();
@@ -162,8 +193,19 @@ final class ProductionCluster {
     return random.between(Duration.ofSeconds(2), longest);
   }
 
+  private int scale() {
+    return largeRecords ? LARGE_SCALE : 1;
+  }
+
+  /** Returns the percentage of data that occupies {@link #OCCUPIED_PERCENT} of the blocks. */
+  private int mostPercent() {
+    WriteBlocks blocks = new WriteBlocks(recordBytes, DEFRAG_PERCENT);
+    double perRecord = fragmented ? blocks.perOverwrittenRecord() : blocks.perFreshRecord();
+    return (int) Math.round(OCCUPIED_PERCENT * (recordBytes / perRecord));
+  }
+
   private long recordsIn(int percent) {
-    return STORAGE_BYTES * percent / 100 / recordBytes;
+    return STORAGE_BYTES * scale() * percent / 100 / recordBytes;
   }
 
   private int between(int least, int most) {

@@ -173,6 +173,10 @@ final class RandomCluster {
       mesh.setRecordBytes(
           capacity * percent / 100 / Math.max(1, records * spec.replicationFactor()));
     }
+    if (scheduler.flag(
+        "cluster", "fragmented", env.engine().seed().stream("blocks").happens(0.5))) {
+      mesh.fragment();
+    }
     env.engine().run(FILL_TIME);
   }
 

@@ -55,6 +55,15 @@ public final class WhiteBoxCluster extends SimulatedCluster {
     return env().user().spec();
   }
 
+  /**
+   * Like {@link #fill}, followed by random updates: 55 % of data occupies about 80 % of the blocks.
+   */
+  public WhiteBoxCluster fillFragmented(double fraction) {
+    fill(fraction);
+    env().aerospike().mesh().fragment();
+    return this;
+  }
+
   @Override
   public WhiteBoxCluster create() {
     env().operator().start();

@@ -22,6 +22,7 @@ public final class NodeNamespace {
   private long expired;
   private long evicted;
   private long nonExpirable;
+  private long overwritten;
   private Optional<TtlHistogram> ttlHistogram = Optional.empty();
 
   /**
@@ -51,6 +52,7 @@ public final class NodeNamespace {
   public static NodeNamespace reloaded(
       MigrationNode holder, NodeNamespace left, long evictionCutoff) {
     NodeNamespace nodeNamespace = new NodeNamespace(holder, left.namespace, left.copies);
+    nodeNamespace.overwritten = left.overwritten;
     nodeNamespace.markIncomplete();
     Arrays.stream(left.copies).forEach(PartitionReplica::coldStart);
     nodeNamespace.removeExpiringBy(evictionCutoff);
@@ -128,6 +130,19 @@ public final class NodeNamespace {
             .flatMap(PartitionReplica::records)
             .filter(record -> record.expiresAt() == StoredRecord.NEVER)
             .count();
+  }
+
+  /** Leaves the gaps of many random updates between the records that the node has now. */
+  public void fragment() {
+    overwritten = objects().all();
+  }
+
+  /**
+   * Returns up to how many records lie in blocks with gaps. A cold start keeps the gaps. Further
+   * records arrive by migration and fill new blocks, and are the first to leave again.
+   */
+  public long overwritten() {
+    return overwritten;
   }
 
   public BulkShare bulk() {

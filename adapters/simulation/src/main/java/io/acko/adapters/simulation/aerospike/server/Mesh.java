@@ -381,6 +381,11 @@ public final class Mesh {
         server -> server.nodeNamespace(namespace).ifPresent(data -> data.bulk().fill(records)));
   }
 
+  /** Fragments the storage of all running servers, as many random updates of their records do. */
+  public void fragment() {
+    running.forEach(server -> server.namespaces().forEach(NodeNamespace::fragment));
+  }
+
   public BulkRecords bulk() {
     return bulk;
   }

@@ -28,7 +28,7 @@ public record StorageUsage(
   /** What each record takes in the primary index. */
   public static final long INDEX_ENTRY_BYTES = 64;
 
-  private static final long BLOCK = 8L << 20;
+  private static final long BLOCK = WriteBlocks.BYTES;
   private static final int STRIPES = 8;
   private static final int DEFRAG_RESERVE = 8;
   private static final int HUNDRED = 100;
@@ -46,7 +46,7 @@ public record StorageUsage(
     long total = total(settings, files);
 
     long used = Math.min(total, server.recordBytes() * objects);
-    long occupied = used + server.recordBytes() * nodeNamespace.bulk().dead();
+    long occupied = occupied(server, nodeNamespace, objects);
     long blocks = Math.max(1, total / parts / BLOCK);
     // The first block holds the header. Memory stripes also store records in it.
     long taken =
@@ -67,6 +67,15 @@ public record StorageUsage(
             || (most > 0 && HUNDRED * used / total >= most)
             || (budget > 0 && objects * INDEX_ENTRY_BYTES > budget)
             || (memory > 0 && HUNDRED - Server.FREE_MEMORY_PERCENT > memory));
+  }
+
+  /** Returns the bytes of the blocks that hold this many live records, and the evicted ones. */
+  private static long occupied(Server server, NodeNamespace data, long objects) {
+    WriteBlocks blocks = WriteBlocks.of(server, data.namespace());
+    long overwritten = Math.min(objects, data.overwritten());
+    long fresh = objects - overwritten + data.bulk().dead();
+    return Math.round(
+        fresh * blocks.perFreshRecord() + overwritten * blocks.perOverwrittenRecord());
   }
 
   /** Returns the used percentage. */

@@ -1,0 +1,87 @@
+package io.acko.domain.capacity;
+
+import io.acko.domain.observation.CapacitySetting;
+
+/**
+ * What the occupied blocks of one namespace on one node contain.
+ *
+ * <p>The server appends records to blocks of 8 MiB, and a record never spans two blocks. An update
+ * or a delete leaves a gap, and the block is freed only when less than {@code defrag-lwm-pct} of it
+ * is live (8.1.2, drv_ssd.c and drv_mem.c).
+ *
+ * @param liveBytes {@code data_used_bytes}, which includes the rounding of each record to 16 bytes
+ * @param overheadBytes the gaps, the unused ends of blocks, the open blocks and the headers
+ */
+public record OccupiedBlocks(double liveBytes, double overheadBytes) {
+  static final OccupiedBlocks NONE = new OccupiedBlocks(0, 0);
+
+  double bytes() {
+    return liveBytes + overheadBytes;
+  }
+
+  /** Estimates the blocks after migrations have left the node with this load. */
+  OccupiedBlocks migratedTo(Load load, NamespaceLimits limits) {
+    double data = load.dataBytes();
+    double fill = fillWhenWritten(load);
+    double leastOverhead = (double) limits.leastOverheadBytes();
+    // Records that arrive fill new blocks, and the gaps in the old blocks remain.
+    double withPresentGaps =
+        Math.max(bytes(), liveBytes + leastOverhead) + (data - liveBytes) / fill;
+    double whenOverwritten = data / fillWhenOverwritten(fill, limits) + leastOverhead;
+    double lasting = Math.min(whenOverwritten, likePresentBlocks(data, limits));
+    return new OccupiedBlocks(
+        data, Math.max(leastOverhead, Math.max(withPresentGaps, lasting) - data));
+  }
+
+  /** Returns the blocks after a cold start has loaded removed records, which were in the gaps. */
+  OccupiedBlocks reviving(double deadBytes, NamespaceLimits limits) {
+    return new OccupiedBlocks(
+        liveBytes + deadBytes,
+        Math.max((double) limits.leastOverheadBytes(), overheadBytes - deadBytes));
+  }
+
+  /**
+   * Returns the occupied bytes if defragmentation frees nothing. Records that leave become gaps.
+   * Records that arrive get as many gaps as the present ones, because the same clients update them.
+   */
+  private double likePresentBlocks(double data, NamespaceLimits limits) {
+    if (data <= liveBytes || liveBytes == 0) {
+      return bytes();
+    }
+    double gapsPerLiveByte = closedOverheadBytes(limits) / liveBytes;
+    return bytes() + (data - liveBytes) * (1 + gapsPerLiveByte);
+  }
+
+  /** Returns the overhead without the open blocks, whose number does not grow with the data. */
+  double closedOverheadBytes(NamespaceLimits limits) {
+    return Math.max(0, overheadBytes - (double) limits.openBlockBytes());
+  }
+
+  /**
+   * Returns the live part of a new block. For example, two records of 3 MiB fill 0.75 of it. Only
+   * the mean size of the records is known.
+   */
+  private static double fillWhenWritten(Load load) {
+    if (load.records() <= 0 || load.dataBytes() <= 0) {
+      return 1;
+    }
+    double recordsPerBlock = NamespaceLimits.BLOCK_BYTES * load.records() / load.dataBytes();
+    // A size that divides the block exactly must not lose a record to a rounding error.
+    double wholeRecords = Math.floor(recordsPerBlock + 1e-6);
+    return wholeRecords == 0 ? 1 : wholeRecords / recordsPerBlock;
+  }
+
+  /**
+   * Returns the mean live part of a block under random updates. A block loses its records
+   * exponentially until it is defragmented, which gives 0.72 for small records and the default
+   * threshold.
+   */
+  private static double fillWhenOverwritten(double whenWritten, NamespaceLimits limits) {
+    CapacitySetting setting = CapacitySetting.DEFRAG_THRESHOLD;
+    double threshold = limits.settings().getOrDefault(setting, setting.defaultValue()) / 100.0;
+    if (threshold <= 0 || threshold >= whenWritten) {
+      return whenWritten;
+    }
+    return (whenWritten - threshold) / StrictMath.log(whenWritten / threshold);
+  }
+}
