@@ -97,7 +97,7 @@ public record Assessment(
     return breaches().stream().anyMatch(breach -> breach.limit() == Limit.POD_MEMORY);
   }
 
-  /** A hold covers one pod, because it ends when a second one leaves. */
+  /** A hold covers one pod, so that no record lacks more than one replica for long. */
   private boolean needsHold() {
     return change == Change.ABSENCE
         && after.nodes().size() == before.layout().nodes().size() - 1
@@ -159,6 +159,14 @@ public record Assessment(
         before,
         changed,
         after.withEach(node -> node.withStorage(namespace, NodeStorage::withoutCutoff)));
+  }
+
+  /** Returns the same forecast, whose description names the absent pods, if there are any. */
+  public Assessment notingAbsent(List<String> pods) {
+    return pods.isEmpty()
+        ? this
+        : new Assessment(
+            change, situation + " " + ClusterCapacity.absenceOf(pods), before, loads, after);
   }
 
   /** Returns the cluster that the next change finds. */

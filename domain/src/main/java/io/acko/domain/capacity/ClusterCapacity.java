@@ -44,8 +44,7 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
             layout.replicas().getOrDefault(name, 1) > 1
                 ? load
                 : load.times(layout.share(name) / others.share(name)));
-    return new Assessment(
-        Assessment.Change.ABSENCE, "while " + names(pods) + " away", this, copied, others);
+    return new Assessment(Assessment.Change.ABSENCE, absenceOf(pods), this, copied, others);
   }
 
   /**
@@ -137,6 +136,10 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
 
   private Assessment assess(Assessment.Change change, String situation, Layout after) {
     return new Assessment(change, situation, this, loads, after);
+  }
+
+  static String absenceOf(List<String> pods) {
+    return "while " + names(pods) + " away";
   }
 
   private static String names(List<String> pods) {

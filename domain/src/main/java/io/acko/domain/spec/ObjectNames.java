@@ -138,7 +138,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String MIGRATION_HOLD = "acko.io/migration-hold";
 
   /** The volume with that annotation. Only pods with the migration agent have it. */
-  public static final String MIGRATION_HOLD_VOLUME = "aerospike-migration-hold";
+  public static final String MIGRATION_HOLD_VOLUME = "aerospike-migrations";
 
   /** Where the server container mounts that volume. */
   public static final String MIGRATION_HOLD_DIRECTORY = "/migration-hold";

@@ -19,7 +19,7 @@
 #   restoring   The server is getting its own settings back.
 # The agent saves what it is about to do, so that it can continue after it was killed.
 #
-# $0 selects the task: agent, leave (the preStop hook), hold HOST N, or slow-down HOST.
+# $0 selects the task: agent, leave (when the pod stops), hold HOST N, or slow-down HOST.
 __INFO_FUNCTION__
 port=$__SERVICE_PORT_VARIABLE__
 limit_name=migrate-max-num-incoming

@@ -37,7 +37,12 @@ require statistics
 [[ ";$value" =~ \;cluster_size=([0-9]+) ]] || fail "the cluster size is unknown"
 size=${BASH_REMATCH[1]}
 require "cluster-stable:size=$size;ignore-migrations=false"
-[[ $value =~ ^[0-9A-F]+$ ]] || fail "the first migration has not ended"
+if [[ ! $value =~ ^[0-9A-F]+$ ]]; then
+  # Held migrations wait for another pod, which a StatefulSet may create only once this one is ready.
+  info get-config:context=service
+  [[ ";$value;" == *';migrate-threads=0;'* && ";$value;" == *';migrate-max-num-incoming=0;'* ]] ||
+    fail "the first migration has not ended"
+fi
 peers=()
 while read -r name host _; do
   [[ $name == mesh-seed-address-port ]] || continue

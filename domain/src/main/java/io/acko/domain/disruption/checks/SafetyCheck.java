@@ -134,7 +134,7 @@ public enum SafetyCheck {
   MINIMUM_LOWERED(Reason.MIN_CLUSTER_SIZE_NOT_LOWERED, MembershipChecks::checkMinimumLowered),
   /** No node stops writes while the pods are away or when they start. */
   ENOUGH_CAPACITY(Reason.INSUFFICIENT_CAPACITY, CapacityChecks::checkCapacity),
-  /** If the records fit only with a hold of migrations, every pod has its deadline. */
+  /** If the records fit only with a hold of migrations, every pod has been told to hold. */
   HOLD_PREPARED(Reason.HOLD_NOT_PREPARED, CapacityChecks::checkHoldPrepared),
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),

@@ -6,6 +6,7 @@ import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Forecast;
 import io.acko.domain.capacity.HoldSupport;
 import io.acko.domain.capacity.Layout;
+import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.NodeCapacity;
 import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.failure.Reading;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Says which forecasts apply to a disruption, and to each part of the spec that is not applied. */
 public final class CapacityFacts {
@@ -120,7 +122,19 @@ public final class CapacityFacts {
    * own pods, and a new one with those whose records it will get.
    */
   public List<Assessment> ofLimits() {
-    ClusterCapacity present = forEdits();
+    Stream<Assessment> withCopy =
+        ofLimits(forEdits()).stream().map(rack -> rack.notingAbsent(copiedMembers()));
+    if (!MigrationHold.isActive(context)) {
+      return withCopy.toList();
+    }
+    // A hold avoids the copy, but it can fail, so it is not relied on to prevent record eviction.
+    return Stream.concat(
+            ofLimits(cluster).stream(),
+            withCopy.filter(rack -> !rack.breaches(Limit.Outcome.EVICTS).isEmpty()))
+        .toList();
+  }
+
+  private List<Assessment> ofLimits(ClusterCapacity present) {
     ClusterCapacity replicated = present.with(present.layout().withReplicas(desiredFactors()));
     List<ObservedPod> all = context.observed().pods();
     List<Assessment> racks = new ArrayList<>();
@@ -146,7 +160,7 @@ public final class CapacityFacts {
   public Assessment ofReplicas() {
     Assessment present = forEdits().withReplicas(desiredFactors());
     if (!present.breaches().isEmpty()) {
-      return present;
+      return present.notingAbsent(copiedMembers());
     }
 
     Layout layout = cluster.layout();
@@ -182,17 +196,16 @@ public final class CapacityFacts {
    * not left, which may store a copy of the other nodes' records.
    */
   private ClusterCapacity forEdits() {
+    return cluster.whileAway(copiedMembers()).completed();
+  }
+
+  private List<String> copiedMembers() {
     Set<String> left = context.operatorState().disruption().lostNodes().keySet();
     List<String> away =
         context.members().stream()
             .filter(pod -> left.contains(pod) || !context.isServing(pod))
             .toList();
-    if (away.isEmpty()
-        || away.size() == context.members().size()
-        || MigrationHold.isActive(context)) {
-      return cluster;
-    }
-    return cluster.whileAway(away).completed();
+    return away.size() == context.members().size() ? List.of() : away;
   }
 
   private Map<String, Integer> desiredFactors() {

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.HoldSupport;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -77,7 +78,8 @@ public final class MigrationHold {
 
   /** Returns whether an Aerospike node reports that it holds migrations. */
   public static boolean isActive(SafetyContext context) {
-    return context.nodes().stream().anyMatch(AerospikeNodeInfo::holdsMigrations);
+    return context.nodes().stream()
+        .anyMatch(node -> MigrationRequest.isHeld(node.service().config()));
   }
 
   /** Returns whether migrations are held when the target of a restart leaves. */
@@ -104,7 +106,7 @@ public final class MigrationHold {
   private static boolean mayEnd(SafetyContext context) {
     Optional<AbsentMembers> absence = AbsentMembers.of(context);
     if (absence.isEmpty()) {
-      return false;
+      return holdsForNoPod(context);
     }
     List<String> absent = absence.get().pods();
     if (absent.stream().allMatch(pod -> isCopyPlanned(context.operatorState(), pod))) {
@@ -116,6 +118,14 @@ public final class MigrationHold {
         .map(cluster -> withReserve(context.observed(), cluster).whileAway(absent))
         .map(copy -> copy.breaches().isEmpty())
         .is(true);
+  }
+
+  /** A delayed request can name the size from before a scale-down, so that no pod ends the hold. */
+  private static boolean holdsForNoPod(SafetyContext context) {
+    int pods = context.topology().pods().size();
+    return FormedCluster.allOf(context.observed()).stream()
+            .anyMatch(cluster -> cluster.isFullyObserved() && cluster.pods().size() == pods)
+        && context.nodes().stream().anyMatch(AerospikeNodeInfo::holdsMigrations);
   }
 
   /**

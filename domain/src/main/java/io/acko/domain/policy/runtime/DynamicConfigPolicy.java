@@ -59,14 +59,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
               "The new migration settings wait until the pods have ended their temporary ones",
               SetConfigSteps.SOON));
     }
-    if (context.operatorState().disruption().lostNodes().isEmpty()) {
-      return Optional.empty();
-    }
-    // A pod may have left since the spec was accepted.
-    return context
-        .resource()
-        .appliedSpec()
-        .flatMap(applied -> RoomReduction.awaitStableCluster(context, applied));
+    return RoomReduction.beforeReconfiguring(context);
   }
 
   /** A rollout for a different configuration is rolled back before a new one starts. */

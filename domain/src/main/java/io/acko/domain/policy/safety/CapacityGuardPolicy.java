@@ -37,7 +37,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     }
     return switch (CapacityFacts.of(context.safety())) {
       case Reading.Known<CapacityFacts>(CapacityFacts facts) ->
-          RoomReduction.awaitStableCluster(context, inEffect(context))
+          RoomReduction.beforeAccepting(context, inEffect(context))
               .orElseGet(() -> byForecast(context, facts));
       case Reading.Unknown<CapacityFacts>(String why) -> withoutUsage(context, why);
     };

@@ -11,6 +11,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.DisruptionState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,7 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
             WriteStep.Annotate.of(pod, ObjectNames.MIGRATION_HOLD, ObservedPod.holdText(deadline)));
       }
     }
-    if (deadline.equals(MigrationSettings.NO_DEADLINE)
-        && MigrationHold.isActive(context.safety())) {
+    if (deadline.equals(MigrationSettings.NO_DEADLINE)) {
       AbsentMembers.of(context.safety()).ifPresent(absent -> steps.addAll(renew(context, absent)));
     }
     return PolicyResult.of(steps);
@@ -43,14 +43,20 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
    * the request, so a hold that has one is not renewed.
    */
   private static List<WriteStep> renew(ReconcileContext context, AbsentMembers absent) {
-    if (absent.remaining().size() >= absent.formerSize()) {
+    DisruptionState history = context.operatorState().disruption();
+    // If all remaining servers have restarted, only the history shows that there was a hold.
+    boolean wasHeld =
+        MigrationHold.isActive(context.safety())
+            || absent.pods().stream().anyMatch(history::hasLeftAsPlanned);
+    if (!wasHeld || absent.remaining().size() >= absent.formerSize()) {
       return List.of();
     }
-    Set<String> restarted = context.operatorState().disruption().lostNodes().keySet();
+    Set<String> restarted = history.lostNodes().keySet();
     return context.request(
         MigrationRequest.holdUntil(absent.formerSize()),
         (pod, node) ->
             restarted.contains(pod)
+                && node.migrations().arePending()
                 && !node.holdsMigrations()
                 && node.migrationRequest().isEmpty());
   }

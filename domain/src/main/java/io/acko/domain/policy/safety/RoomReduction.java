@@ -6,9 +6,11 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
@@ -38,13 +40,30 @@ public final class RoomReduction {
    * stable. Reverting an unfinished change does not wait, and neither does an edit for which the
    * user has accepted data loss.
    */
-  public static Optional<PolicyResult> awaitStableCluster(
-      ReconcileContext context, ClusterSpec earlier) {
-    List<Usage> tightened = since(earlier, context);
+  static Optional<PolicyResult> beforeAccepting(ReconcileContext context, ClusterSpec earlier) {
+    return mayNeedSpec(context, earlier)
+        ? Optional.empty()
+        : awaitStableCluster(context, since(earlier, context));
+  }
+
+  /**
+   * Returns the wait if a pod has left since the spec was accepted, and the running nodes are about
+   * to get a lower eviction threshold. The forecast that accepted the spec no longer applies then.
+   */
+  public static Optional<PolicyResult> beforeReconfiguring(ReconcileContext context) {
+    if (context.operatorState().disruption().lostNodes().isEmpty()) {
+      return Optional.empty();
+    }
+    ClusterSpec applied = context.resource().appliedSpec().orElse(context.spec());
+    return awaitStableCluster(
+        context, since(applied, context).stream().filter(Usage::evicts).toList());
+  }
+
+  private static Optional<PolicyResult> awaitStableCluster(
+      ReconcileContext context, List<Usage> tightened) {
     if (tightened.isEmpty()
         || !(DisruptionGuard.checkStable(context.safety())
-            instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> causes))
-        || mayNeedSpec(context)) {
+            instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> causes))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -83,14 +102,17 @@ public final class RoomReduction {
 
   /**
    * A cluster may become stable only through the edit, for example because a pod cannot be
-   * scheduled with its old memory. Waiting would block that cure, so the forecast alone decides.
+   * scheduled with its old memory, or because a hold needs a further pod. Waiting would block that
+   * cure, so the forecast alone decides.
    */
-  private static boolean mayNeedSpec(ReconcileContext context) {
-    return StalledMigrations.isStalled(context.observed())
-        || context.safety().members().stream().anyMatch(pod -> mayNeedSpec(context, pod));
+  private static boolean mayNeedSpec(ReconcileContext context, ClusterSpec earlier) {
+    return context.spec().size() > earlier.size()
+        || !FullNodes.of(context.safety()).isEmpty()
+        || StalledMigrations.isStalled(context.observed())
+        || context.safety().members().stream().anyMatch(pod -> podMayNeedSpec(context, pod));
   }
 
-  private static boolean mayNeedSpec(ReconcileContext context, String name) {
+  private static boolean podMayNeedSpec(ReconcileContext context, String name) {
     Optional<ObservedPod> found = context.observed().pod(name);
     if (found.isEmpty() || !context.safety().facts(name).desired()) {
       // A quota may refuse the pod, or the edit removes a pod that is lost.
@@ -104,6 +126,7 @@ public final class RoomReduction {
     DesiredRevision desired =
         DesiredRevision.of(context.resource(), context.resource().rack(set.id()), set.object());
     return pod.hasFailedContainer()
+        || pod.server() == ServerContainerState.ENDED
         || OrphanNodes.isOrphan(context.observed(), name)
         || !desired.hasPodSpecOf(pod);
   }

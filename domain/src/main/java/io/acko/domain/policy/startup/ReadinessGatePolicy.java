@@ -50,13 +50,13 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
           : Optional.empty();
     }
     return node.filter(one -> !satisfied && majority.includes(one.membership()))
-        .filter(one -> hasItsRecords(one.migrations()))
+        .filter(one -> hasItsRecords(one.migrations()) || one.holdsMigrations())
         .map(_ -> setCondition(context, pod, true));
   }
 
   /**
    * Required only to set the condition. In later migrations, the other nodes serve the missing
-   * data.
+   * data. They also do during a hold, which can last for days.
    */
   private static boolean hasItsRecords(ObservedMigrations migrations) {
     return migrations.allowed().is(true)

@@ -16,6 +16,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.status.Refill;
@@ -189,7 +190,7 @@ class RefillPolicyTest {
   void refillUnderAHoldDoesNotWaitForMigrations() {
     cluster
         .withAgents()
-        .toldToHold(Duration.ofMinutes(5))
+        .toldToHold(MigrationSettings.NO_DEADLINE)
         .reporting("namespace/test/storage-engine.stop-writes-used-pct", "4")
         .reporting("namespace/test/data_used_pct", "3");
     restart();

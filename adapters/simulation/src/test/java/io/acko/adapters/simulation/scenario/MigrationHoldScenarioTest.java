@@ -202,6 +202,7 @@ class MigrationHoldScenarioTest {
       cluster.crashPod(pod).advance(DEADLINE);
       assertThat(servers()).hasSize(2).allMatch(Server::holdsMigrations);
     }
+    assertThat(cluster.env().user().pods()).filteredOn(pod -> pod.pod().ready()).hasSize(2);
 
     apply(() -> setSchedulable(true));
     assertUnharmed();
@@ -213,6 +214,7 @@ class MigrationHoldScenarioTest {
     cluster.withTraffic(40, Duration.ofSeconds(30));
     spec.pvcs(true);
     startFilledTo(55);
+    cluster.env().aerospike().mesh().fragment();
     cluster.env().operator().setPollInterval(Duration.ofMinutes(1));
     setSchedulable(false);
     drain();

@@ -151,11 +151,12 @@ public final class Mesh {
 
   /**
    * Returns whether a server passes the readiness probe for the first time: it has no migration
-   * left, and its cluster holds a majority of the servers that listen.
+   * left or holds migrations, and its cluster has a majority of the servers that listen.
    */
   public boolean hasJoined(Server server) {
     ClusterView view = server.clusterView();
-    if (!server.isOpen() || !view.migrateAllowed() || server.hasMigrationsLeft()) {
+    boolean awaitsRecords = server.hasMigrationsLeft() && !server.holdsMigrations();
+    if (!server.isOpen() || !view.migrateAllowed() || awaitsRecords) {
       return false;
     }
     long others =
