@@ -16,6 +16,10 @@ final class Remedies {
   private static final double RESERVE = 1.03;
 
   private static final int MAX_ENLARGEMENT = 1024;
+
+  /** The server rejects a {@code filesize} above 2 TiB. */
+  private static final long MAX_FILE_MEBIBYTES = 2L << 20;
+
   private static final String WAIT = "wait until then";
   private static final String REVERT = "revert the edit, ";
 
@@ -205,6 +209,9 @@ final class Remedies {
         roundedUp((double) (enough - 1))
             * (files ? NamespaceLimits.BLOCK_BYTES : step)
             / Usage.MEBIBYTE;
+    if (files && mebibytes > MAX_FILE_MEBIBYTES) {
+      return Optional.empty();
+    }
     String remedy =
         files
             ? "set filesize to %dM%s and expand the volume if it has less than %dMi for %s"

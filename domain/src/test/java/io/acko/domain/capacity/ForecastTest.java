@@ -192,6 +192,14 @@ class ForecastTest {
   }
 
   @Test
+  void advisesNoFileThatTheServerRejects() {
+    Assessment onePercent =
+        cluster(Limit.USED, WIDE).withLimits(PODS, node -> node(node.pod(), Limit.USED, 0.05));
+
+    assertThat(onePercent.advice()).contains("stop-writes-used-pct").doesNotContain("filesize");
+  }
+
+  @Test
   void peakNamesEveryPodThatMayReachIt() {
     Forecast away = assess(Limit.USED, TIGHT, Kind.RESTART_OR_DRAIN).forecast();
     Forecast start = assess(Limit.USED, TIGHT, Kind.COLD_START).forecast();

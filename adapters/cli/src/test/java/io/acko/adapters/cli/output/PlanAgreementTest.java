@@ -93,7 +93,7 @@ class PlanAgreementTest {
             "one running copy, only in memory",
             "would not fit, so it is not made",
             "verdict: would proceed;")
-        .containsPattern("not made\\) namespace test would use 5\\d% of its storage")
+        .contains("not made) namespace test would use 60% of its storage")
         .doesNotContain("! namespace test would", "maxMigrationHold", "writes stop");
     assertThat(json.objects("forecast").flatMap(step -> step.objects("limits")))
         .noneMatch(limit -> limit.isTrue("reached"));

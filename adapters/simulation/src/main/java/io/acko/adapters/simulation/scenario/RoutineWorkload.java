@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  */
 final class RoutineWorkload {
   private static final int CHANGES = 2;
+  private static final long MAX_FILE_BYTES = 2L << 40;
 
   /** One each for the edit itself, an eviction cutoff, a pod's absence and returned records. */
   private static final int MAX_ADVICE = 4;
@@ -133,7 +134,7 @@ final class RoutineWorkload {
   private long resizedBytes(int percent) {
     long step = 64L << 20;
     long bytes = sizing.get(Setting.STORAGE_BYTES) * (percent + (spec.hasPvcs() ? 100 : 50)) / 100;
-    return Math.ceilDiv(bytes, step) * step;
+    return Math.min(MAX_FILE_BYTES, Math.ceilDiv(bytes, step) * step);
   }
 
   private static UnaryOperator<Sizing> set(Setting setting, long value) {
