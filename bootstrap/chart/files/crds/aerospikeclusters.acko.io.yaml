@@ -6537,12 +6537,19 @@ spec:
                       type: "integer"
                     peakOccupiedBytes:
                       description: "Most disk space that a copy has occupied, in bytes.\
-                        \ It limits the deleted records that a cold start can load."
+                        \ It limits the estimate of the deleted records that a cold\
+                        \ start loads."
                       format: "int64"
                       type: "integer"
                     peakOccupiedNodeBytes:
                       description: "Most disk space that was occupied on one node,\
                         \ in bytes."
+                      format: "int64"
+                      type: "integer"
+                    peakUsedBytes:
+                      description: "Largest size of a copy before records were removed,\
+                        \ in bytes. The fall since then is an estimate of what a cold\
+                        \ start brings back."
                       format: "int64"
                       type: "integer"
                     records:

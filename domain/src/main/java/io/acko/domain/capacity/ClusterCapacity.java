@@ -56,10 +56,13 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
         after.nodes().stream()
             .filter(NodeCapacity::starts)
             .flatMap(node -> node.namespaces().values().stream())
-            .anyMatch(storage -> storage.deadBytes() > 0);
+            .anyMatch(storage -> storage.dead().cautiousBytes() > 0);
     return assess(
         Assessment.Change.START,
-        "when " + names(pods) + " started" + (loadsDead ? " and deleted records return" : ""),
+        "when "
+            + names(pods)
+            + " started"
+            + (loadsDead ? " and deleted records return (their amount is an estimate)" : ""),
         after);
   }
 

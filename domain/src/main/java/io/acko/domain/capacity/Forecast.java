@@ -41,7 +41,7 @@ public record Forecast(List<Usage> usages) {
         layout.nodes().stream()
             .flatMap(
                 node ->
-                    new NodeForecast(node, shares, name -> layout.returningBytes(node, name))
+                    new NodeForecast(node, shares, name -> layout.returning(node, name))
                         .usages().stream())
             .toList());
   }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -58,14 +59,21 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
   }
 
   /**
-   * Returns how much a running node receives of the removed records that cold starts load, which
+   * Estimates how much a running node receives of the removed records that cold starts load, which
    * migrate to the other replicas. A rolling restart goes on to the nodes that still have some.
    */
-  double returningBytes(NodeCapacity running, String namespace) {
+  DeadRecords returning(NodeCapacity running, String namespace) {
+    return new DeadRecords(
+        returningBytes(running, namespace, DeadRecords::likelyBytes),
+        returningBytes(running, namespace, DeadRecords::cautiousBytes));
+  }
+
+  private double returningBytes(
+      NodeCapacity running, String namespace, ToDoubleFunction<DeadRecords> estimate) {
     double loaded =
         nodes.stream()
             .filter(NodeCapacity::starts)
-            .mapToDouble(node -> node.deadBytes(namespace))
+            .mapToDouble(node -> estimate.applyAsDouble(node.dead(namespace)))
             .max()
             .orElse(0);
     if (loaded == 0) {
@@ -74,7 +82,7 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
 
     double onOthers =
         without(List.of(running.pod())).nodes.stream()
-            .mapToDouble(node -> node.deadBytes(namespace))
+            .mapToDouble(node -> estimate.applyAsDouble(node.dead(namespace)))
             .sum();
     double commonPart = (replicas.getOrDefault(namespace, 1) - 1.0) / (nodes.size() - 1);
     return Math.min(loaded, onOthers * commonPart);

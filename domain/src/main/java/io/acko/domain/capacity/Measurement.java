@@ -11,10 +11,12 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.NamespaceStatus.DiskPeak;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
 final class Measurement {
   /** The part of the records by which the count of the last nsup cycle may be out of date. */
   private static final double MAX_UNCOUNTED = 0.05;
+
+  /** The default of {@code max-record-size}. */
+  private static final double LARGE_RECORD_BYTES = 1 << 20;
 
   private final ObservedCluster observed;
   private final List<String> members;
@@ -74,7 +79,8 @@ final class Measurement {
           loads.put(name, load(name, nodes));
           replicas.put(name, (int) max(nodes, ObservedNamespace::configuredReplicationFactor));
         });
-    Layout serving = new Layout(servers.stream().map(this::node).toList(), replicas);
+    Layout serving =
+        new Layout(servers.stream().map(server -> node(server, loads)).toList(), replicas);
     return new Reading.Known<>(
         new ClusterCapacity(
             loads,
@@ -189,11 +195,15 @@ final class Measurement {
     return uncounted > records * MAX_UNCOUNTED;
   }
 
-  private NodeCapacity node(Server server) {
+  private NodeCapacity node(Server server, Map<String, Load> loads) {
     SortedMap<String, NodeStorage> namespaces = new TreeMap<>();
     double memoryOfRecords = 0;
     for (Map.Entry<String, ObservedNamespace> namespace : server.namespaces().entrySet()) {
-      NodeStorage storage = storage(namespace.getKey(), namespace.getValue());
+      NodeStorage storage =
+          storage(
+              namespace.getKey(),
+              namespace.getValue(),
+              Objects.requireNonNull(loads.get(namespace.getKey())));
       ObservedStorageUsage usage = namespace.getValue().storage();
       namespaces.put(namespace.getKey(), storage);
       memoryOfRecords += storage.memoryBytes(value(usage.contents().indexBytes()));
@@ -207,36 +217,46 @@ final class Measurement {
   }
 
   /**
-   * Removed records stay on disk until their block is written again. The server reuses freed blocks
-   * before untouched ones, so they take at most the room that was ever occupied (8.1.2).
+   * Estimates what a cold start loads. Removed records stay on disk until their block is written
+   * again. The server reuses freed blocks before untouched ones, so they take at most the room that
+   * was ever occupied (8.1.2).
    */
-  private NodeStorage storage(String name, ObservedNamespace namespace) {
+  private NodeStorage storage(String name, ObservedNamespace namespace, Load load) {
     ObservedStorageUsage usage = namespace.storage();
     NamespaceLimits limits = NamespaceLimits.of(usage);
     double used = value(usage.usedBytes());
     OccupiedBlocks blocks = new OccupiedBlocks(used, Math.max(0, usage.occupiedBytes() - used));
     if (limits.medium() == NamespaceLimits.Medium.MEMORY) {
-      return new NodeStorage(limits, blocks, 0, 0);
+      return new NodeStorage(limits, blocks, DeadRecords.NONE, DeadRecords.NONE);
     }
-    double peakShare =
-        status(name).map(one -> one.diskPeak().loadableBytes(namespace.share())).orElse(0.0);
-    double peak = Math.max((double) usage.occupiedBytes(), peakShare);
+    DiskPeak earlier = status(name).map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
+    double peak =
+        Math.max((double) usage.occupiedBytes(), earlier.loadableBytes(namespace.share()));
     double room =
         Math.max(
             0, Math.min(peak, (double) limits.totalBytes()) - limits.leastOverheadBytes() - used);
     ObservedContents contents = usage.contents();
     double recordBytes = value(namespace.objects()) > 0 ? used / value(namespace.objects()) : room;
+    double evicted = contents.evictions() * recordBytes;
+    double fall = ((double) earlier.usedBytes() - load.dataBytes()) * namespace.share() - evicted;
     // Only the master counts a delete, and no statistic counts truncated records.
-    double deleted =
-        contents.truncated()
-            ? room
-            : contents.deletes() * value(namespace.replicationFactor()) * recordBytes;
-    double withEvicted = Math.min(room, deleted + contents.evictions() * recordBytes);
+    double deletes = contents.deletes() * value(namespace.replicationFactor());
+    // Expirations lower the usage too, so a few deletes cannot explain a large fall.
+    double explainedFall =
+        contents.truncated() ? fall : Math.min(fall, deletes * LARGE_RECORD_BYTES);
+    double deleted = Math.max(deletes * recordBytes, explainedFall);
+    DeadRecords withEvicted = within(room, deleted + evicted, contents);
     return new NodeStorage(
         limits,
         blocks,
-        usage.hasEvictionCutoff() ? Math.min(room, deleted) : withEvicted,
+        usage.hasEvictionCutoff() ? within(room, deleted, contents) : withEvicted,
         withEvicted);
+  }
+
+  /** New records can hide how much a truncation has removed, so it may have left the whole room. */
+  private static DeadRecords within(double room, double removedBytes, ObservedContents contents) {
+    double likely = Math.min(room, removedBytes);
+    return new DeadRecords(likely, contents.truncated() ? room : likely);
   }
 
   private NodeMemory memory(Server server, double ofRecords) {

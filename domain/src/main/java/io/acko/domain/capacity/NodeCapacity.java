@@ -87,9 +87,9 @@ public record NodeCapacity(
     return withStorage(namespace, storage -> storage.withLimits(change.apply(storage.limits())));
   }
 
-  double deadBytes(String namespace) {
+  DeadRecords dead(String namespace) {
     NodeStorage storage = namespaces.get(namespace);
-    return storage == null ? 0 : storage.deadBytes();
+    return storage == null ? DeadRecords.NONE : storage.dead();
   }
 
   NodeCapacity withPodLimit(double bytes) {

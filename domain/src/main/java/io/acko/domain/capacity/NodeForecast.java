@@ -4,7 +4,7 @@ import io.acko.domain.observation.CapacitySetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
 
 /** Compares the records of one node with its limits, as the server does (8.1.2, nsup.c). */
 final class NodeForecast {
@@ -12,9 +12,10 @@ final class NodeForecast {
 
   private final NodeCapacity node;
   private final List<Held> namespaces = new ArrayList<>();
+
   private final List<Usage> usages = new ArrayList<>();
 
-  private record Held(String name, NodeStorage storage, Load load) {
+  private record Held(String name, NodeStorage storage, Load load, Load cautiousLoad) {
     double occupiedBytes() {
       return storage.blocks().bytes();
     }
@@ -34,18 +35,24 @@ final class NodeForecast {
 
   /** For a node to which no removed records return from others. */
   NodeForecast(NodeCapacity node, Map<String, Load> shares) {
-    this(node, shares, _ -> 0);
+    this(node, shares, _ -> DeadRecords.NONE);
   }
 
   NodeForecast(
-      NodeCapacity node, Map<String, Load> shares, ToDoubleFunction<String> returningBytes) {
+      NodeCapacity node, Map<String, Load> shares, Function<String, DeadRecords> returning) {
     this.node = node;
     shares.forEach(
         (name, share) -> {
           NodeStorage storage = node.namespaces().get(name);
           if (storage != null) {
-            double dead = node.starts() ? storage.deadBytes() : returningBytes.applyAsDouble(name);
-            namespaces.add(held(name, storage, share, dead));
+            DeadRecords dead = node.starts() ? storage.dead() : returning.apply(name);
+            namespaces.add(
+                held(
+                    name,
+                    storage,
+                    share,
+                    dead.likelyBytes(),
+                    share.plusBytes(dead.cautiousBytes())));
           }
         });
   }
@@ -61,18 +68,18 @@ final class NodeForecast {
   }
 
   /** A node that starts finds removed records in its own blocks. The others store them anew. */
-  private Held held(String name, NodeStorage storage, Load share, double dead) {
+  private Held held(String name, NodeStorage storage, Load share, double dead, Load cautiousLoad) {
     Load load = share.plusBytes(dead);
     NamespaceLimits limits = storage.limits();
     OccupiedBlocks blocks =
         node.starts()
             ? storage.blocks().migratedTo(share, limits).reviving(dead, limits)
             : storage.blocks().migratedTo(load, limits);
-    return new Held(name, storage.withBlocks(blocks), load);
+    return new Held(name, storage.withBlocks(blocks), load, cautiousLoad);
   }
 
   private void addEviction(Held held) {
-    Load load = held.load();
+    Load load = held.cautiousLoad();
     if (node.starts() && load.evictionCutoff().isPresent()) {
       double cutoff = (double) load.evictionCutoff().get().getEpochSecond();
       add(held, Limit.EVICTION_CUTOFF, cutoff, cutoff, FULL);

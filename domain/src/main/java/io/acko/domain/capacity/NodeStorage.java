@@ -4,18 +4,18 @@ package io.acko.domain.capacity;
  * The storage of one namespace on one node.
  *
  * @param blocks what its occupied blocks contain
- * @param deadBytes the most that a cold start loads of deleted and truncated records
- * @param deadBytesWithoutCutoff the same with the evicted records, which the cutoff keeps out
+ * @param dead an estimate of the deleted and truncated records that a cold start loads
+ * @param deadWithoutCutoff the same with the evicted records, which the cutoff keeps out
  */
 public record NodeStorage(
     NamespaceLimits limits,
     OccupiedBlocks blocks,
-    double deadBytes,
-    double deadBytesWithoutCutoff) {
+    DeadRecords dead,
+    DeadRecords deadWithoutCutoff) {
 
   /** Returns storage that has not been written to. */
   public static NodeStorage empty(NamespaceLimits limits) {
-    return new NodeStorage(limits, OccupiedBlocks.NONE, 0, 0);
+    return new NodeStorage(limits, OccupiedBlocks.NONE, DeadRecords.NONE, DeadRecords.NONE);
   }
 
   /** Smaller or other storage starts empty. */
@@ -23,15 +23,15 @@ public record NodeStorage(
     if (other.medium() != limits.medium() || other.totalBytes() < limits.totalBytes()) {
       return empty(other);
     }
-    return new NodeStorage(other, blocks, deadBytes, deadBytesWithoutCutoff);
+    return new NodeStorage(other, blocks, dead, deadWithoutCutoff);
   }
 
   NodeStorage withoutCutoff() {
-    return new NodeStorage(limits, blocks, deadBytesWithoutCutoff, deadBytesWithoutCutoff);
+    return new NodeStorage(limits, blocks, deadWithoutCutoff, deadWithoutCutoff);
   }
 
   NodeStorage withBlocks(OccupiedBlocks other) {
-    return new NodeStorage(limits, other, deadBytes, deadBytesWithoutCutoff);
+    return new NodeStorage(limits, other, dead, deadWithoutCutoff);
   }
 
   /** Returns the memory with these indexes. An open block takes memory only as it is written. */

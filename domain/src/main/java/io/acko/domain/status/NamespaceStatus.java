@@ -31,16 +31,19 @@ public record NamespaceStatus(
     DiskPeak diskPeak) {
 
   /**
-   * The most disk that the records have occupied, in steps.
+   * The most disk that the records have occupied, in steps. The estimate of the deleted records
+   * that a cold start loads is based on it.
    *
    * @param copyBytes by one copy of all records, in a stable cluster
    * @param nodeBytes on one node, at any time
+   * @param usedBytes the largest size of one copy of the live records, since the last time that no
+   *     server reported a removal
    */
-  public record DiskPeak(long copyBytes, long nodeBytes) {
-    public static final DiskPeak NONE = new DiskPeak(0, 0);
+  public record DiskPeak(long copyBytes, long nodeBytes, long usedBytes) {
+    public static final DiskPeak NONE = new DiskPeak(0, 0, 0);
 
     /**
-     * Returns the most that a cold start can load on a node with this share of one copy. It skips
+     * Estimates the most that a cold start can load on a node with this share of one copy. It skips
      * the partitions that the node has given away, and those that it has received came without
      * their dead records.
      */

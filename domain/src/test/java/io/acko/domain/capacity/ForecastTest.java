@@ -95,7 +95,12 @@ class ForecastTest {
             node ->
                 node.withStorage(
                         NAME,
-                        one -> new NodeStorage(one.limits(), OccupiedBlocks.NONE, 0, 3 * DATA))
+                        one ->
+                            new NodeStorage(
+                                one.limits(),
+                                OccupiedBlocks.NONE,
+                                DeadRecords.NONE,
+                                dead(3 * DATA)))
                     .restarted(List.of()));
 
     assertThat(start.advice()).doesNotContain("eviction-reset");
@@ -126,7 +131,10 @@ class ForecastTest {
                         NAME,
                         one ->
                             new NodeStorage(
-                                one.limits(), OccupiedBlocks.NONE, DATA / 3, DATA / 3)));
+                                one.limits(),
+                                OccupiedBlocks.NONE,
+                                dead(DATA / 3),
+                                dead(DATA / 3))));
     return cluster
         .with(layout)
         .starting(
@@ -158,7 +166,10 @@ class ForecastTest {
                             NAME,
                             one ->
                                 new NodeStorage(
-                                    one.limits(), new OccupiedBlocks(DATA * 2 / 3, GIB), 0, 0))
+                                    one.limits(),
+                                    new OccupiedBlocks(DATA * 2 / 3, GIB),
+                                    DeadRecords.NONE,
+                                    DeadRecords.NONE))
                         .restarted(List.of()));
 
     assertThat(start.breaches()).extracting(Usage::limit).containsExactly(limit);
@@ -290,8 +301,12 @@ class ForecastTest {
     return new NodeCapacity(
         pod,
         new Reading.Known<>(pod),
-        Map.of(NAME, new NodeStorage(limits, OccupiedBlocks.NONE, DATA / 3, DATA / 3)),
+        Map.of(NAME, new NodeStorage(limits, OccupiedBlocks.NONE, dead(DATA / 3), dead(DATA / 3))),
         memory,
         false);
+  }
+
+  private static DeadRecords dead(double bytes) {
+    return new DeadRecords(bytes, bytes);
   }
 }

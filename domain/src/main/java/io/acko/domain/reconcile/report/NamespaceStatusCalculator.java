@@ -126,10 +126,10 @@ public final class NamespaceStatusCalculator {
         stored < EXACT_RECORDS
             || Math.abs(records - stored) >= Math.max(MIN_RECORD_STEP, stored * RECORD_STEP);
     return usage(name)
-        .withCounts(complete && (exact || changed) ? records : stored, migrating, diskPeak());
+        .withCounts(complete && (exact || changed) ? records : stored, migrating, diskPeak(exact));
   }
 
-  private DiskPeak diskPeak() {
+  private DiskPeak diskPeak(boolean exact) {
     DiskPeak peak = before.map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
     // A cold start does not load the partitions that a node held only during a migration.
     boolean stable =
@@ -143,12 +143,31 @@ public final class NamespaceStatusCalculator {
       long occupied = storage.occupiedBytes();
       double share = node.namespace().share();
       if (stable && occupied >= peak.copyBytes() * share + step) {
-        peak = new DiskPeak(Math.round(occupied / share), Math.max(occupied, peak.nodeBytes()));
+        peak =
+            new DiskPeak(
+                Math.round(occupied / share),
+                Math.max(occupied, peak.nodeBytes()),
+                peak.usedBytes());
       } else if (occupied >= peak.nodeBytes() + step) {
-        peak = new DiskPeak(peak.copyBytes(), occupied);
+        peak = new DiskPeak(peak.copyBytes(), occupied, peak.usedBytes());
       }
     }
-    return peak;
+    // Each step of the usage writes the status, so the used bytes need no steps of their own.
+    if (!exact || !isSettled() || peak.equals(DiskPeak.NONE)) {
+      return peak;
+    }
+    return new DiskPeak(peak.copyBytes(), peak.nodeBytes(), peakUsedBytes(peak.usedBytes()));
+  }
+
+  /**
+   * A fall is forgotten while no server reports a removal, because expired records do not return.
+   */
+  private long peakUsedBytes(long stored) {
+    double copies = nodes.stream().mapToDouble(node -> node.namespace().share()).sum();
+    long used = Math.round(sum(namespace -> namespace.storage().usedBytes()) / copies);
+    return nodes.stream().anyMatch(node -> node.namespace().hasDeletes())
+        ? Math.max(stored, used)
+        : used;
   }
 
   private long sum(Function<ObservedNamespace, Reading<Long>> count) {

@@ -48,7 +48,8 @@ final class ServiceProblems {
                 TreeMap::new,
                 Collectors.toList()))
         .values()
-        .forEach(faults -> problems.add(describe(faults)));
+        .forEach(
+            faults -> problems.add(ReturnedRecords.explain(describe(faults), faults, observed)));
     namespaces.forEach(
         (name, status) ->
             status

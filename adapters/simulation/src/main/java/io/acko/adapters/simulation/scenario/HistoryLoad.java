@@ -98,7 +98,7 @@ final class HistoryLoad {
 
   /**
    * Ends the truncations. No statistic counts truncated records, so the first one after a start
-   * rightly changes the forecast for a restart, and with it the status and the PDB.
+   * rightly changes the forecast of evictions for a restart, and with it the status and the PDB.
    */
   void stopTruncating() {
     truncates = false;

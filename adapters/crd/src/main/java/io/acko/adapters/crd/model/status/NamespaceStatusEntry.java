@@ -26,10 +26,13 @@ record NamespaceStatusEntry(
     @JsonPropertyDescription("Partitions that the nodes have left to send or receive.")
         long migratingPartitions,
     @JsonPropertyDescription(
-            "Most disk space that a copy has occupied, in bytes. It limits the deleted records that a cold start can load.")
+            "Most disk space that a copy has occupied, in bytes. It limits the estimate of the deleted records that a cold start loads.")
         Optional<Long> peakOccupiedBytes,
     @JsonPropertyDescription("Most disk space that was occupied on one node, in bytes.")
-        Optional<Long> peakOccupiedNodeBytes) {
+        Optional<Long> peakOccupiedNodeBytes,
+    @JsonPropertyDescription(
+            "Largest size of a copy before records were removed, in bytes. The fall since then is an estimate of what a cold start brings back.")
+        Optional<Long> peakUsedBytes) {
 
   static NamespaceStatusEntry of(NamespaceStatus status) {
     return new NamespaceStatusEntry(
@@ -43,7 +46,8 @@ record NamespaceStatusEntry(
         status.records(),
         status.migratingPartitions(),
         Optional.of(status.diskPeak().copyBytes()).filter(bytes -> bytes != 0),
-        Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes != 0));
+        Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes != 0),
+        Optional.of(status.diskPeak().usedBytes()).filter(bytes -> bytes != 0));
   }
 
   NamespaceStatus toDomain() {
@@ -58,6 +62,8 @@ record NamespaceStatusEntry(
         records,
         migratingPartitions,
         new NamespaceStatus.DiskPeak(
-            peakOccupiedBytes.orElse(0L), peakOccupiedNodeBytes.orElse(0L)));
+            peakOccupiedBytes.orElse(0L),
+            peakOccupiedNodeBytes.orElse(0L),
+            peakUsedBytes.orElse(0L)));
   }
 }

@@ -1,0 +1,157 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Layout;
+import io.acko.domain.capacity.Load;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterStableResponse;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServiceFault;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognizes a pod that is full because its cold start has brought deleted records back.
+ *
+ * <p>No statistic counts those records. But clients fill all partitions evenly, whereas a cold
+ * start fills only those of its own node. So the evidence is a node that holds clearly more per
+ * partition than one that has run for longer and has seen records removed.
+ */
+final class ReturnedRecords {
+  private static final Set<Reason> LACK_OF_ROOM =
+      Set.of(
+          Reason.DATA_USED_PCT,
+          Reason.DATA_AVAIL_PCT,
+          Reason.OUT_OF_FREE_BLOCKS,
+          Reason.INDEXES_MEMORY_BUDGET,
+          Reason.SYSTEM_MEMORY);
+
+  /** A smaller difference between two nodes can come from the sizes of their records. */
+  private static final double MIN_SURPLUS = 0.05;
+
+  private static final int STANDARD_DEVIATIONS = 3;
+
+  /** What one node holds of a namespace after its migrations. */
+  private record Share(
+      ObservedPod pod,
+      Duration uptime,
+      ObservedNamespace namespace,
+      long usedBytes,
+      int partitions) {
+    double bytesPerPartition() {
+      return (double) usedBytes / partitions;
+    }
+
+    boolean hasLoadedWhatWasRemovedFrom(Share other) {
+      long records = Math.max(1, namespace.objects().known().orElse(0L));
+      double byChance = Math.max(MIN_SURPLUS, STANDARD_DEVIATIONS * Math.sqrt(2.0 / records));
+      return namespace.storage().files() + namespace.storage().devices() > 0
+          && uptime.compareTo(other.uptime) < 0
+          && other.namespace.hasDeletes()
+          && bytesPerPartition() > other.bytesPerPartition() * (1 + byChance);
+    }
+  }
+
+  private ReturnedRecords() {}
+
+  /** Adds the cause and the cure to the problem of these faults, if there is evidence for it. */
+  static Problem explain(Problem problem, List<ServiceFault> faults, ObservedCluster observed) {
+    if (!LACK_OF_ROOM.contains(problem.reason())) {
+      return problem;
+    }
+    String name = problem.subject();
+    List<Share> shares =
+        observed.pods().stream().flatMap(pod -> share(observed, pod, name).stream()).toList();
+    // A node that was out of blocks holds less because it has missed writes.
+    List<Uid> incomplete =
+        observed.status().operatorState().disruption().outOfBlocks().getOrDefault(name, List.of());
+    List<Share> complete =
+        shares.stream().filter(one -> !incomplete.contains(one.pod().uid())).toList();
+    Optional<Share> returned =
+        shares.stream()
+            .filter(one -> faults.stream().anyMatch(fault -> fault.pod().equals(one.pod().name())))
+            .filter(one -> complete.stream().anyMatch(one::hasLoadedWhatWasRemovedFrom))
+            .findFirst();
+    if (returned.isEmpty()) {
+      return problem;
+    }
+
+    String cause =
+        ". The start of %s has brought deleted records back from its storage"
+            .formatted(returned.get().pod().name());
+    return new Problem(problem.reason(), name, problem.message() + cause)
+        .withAction(
+            sizeWithRoom(observed, name, returned.get())
+                .map(size -> cure(observed, size))
+                .orElse(problem.action()));
+  }
+
+  private static Optional<Share> share(ObservedCluster observed, ObservedPod pod, String name) {
+    if (observed.node(pod.name()) instanceof Reading.Known(AerospikeNodeInfo node)
+        && node.membership()
+            .stability()
+            .map(ClusterStableResponse.Stable.class::isInstance)
+            .is(true)
+        && node.host().uptime() instanceof Reading.Known(Duration uptime)
+        && node.namespaces() instanceof Reading.Known(var all)
+        && all.get(name) instanceof ObservedNamespace namespace
+        && namespace.storage().usedBytes() instanceof Reading.Known(Long used)
+        && namespace.partitions().held() instanceof Reading.Known(BigInteger held)
+        && held.bitCount() > 0) {
+      return Optional.of(new Share(pod, uptime, namespace, used, held.bitCount()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the fewest pods with which the rollout can finish; empty if no cluster is that large.
+   * The other pods are expected to return as full as this one.
+   */
+  private static Optional<Integer> sizeWithRoom(ObservedCluster observed, String name, Share full) {
+    List<String> pods = observed.servers().stream().map(AerospikeEndpoint::pod).toList();
+    // The time matters only for the eviction cutoff, which stops no writes.
+    if (!(ClusterCapacity.of(observed, pods, Instant.MAX)
+            instanceof Reading.Known(ClusterCapacity measured))
+        || !(measured.loads().get(name) instanceof Load load)) {
+      return Optional.empty();
+    }
+    double growth = full.usedBytes() / (load.dataBytes() * full.namespace().share());
+    ClusterCapacity grown = measured.grownBy(Math.max(1, growth));
+    Layout layout = grown.layout().with(pods, node -> node.restarted(List.of()));
+    for (int size = pods.size() + 1; size <= ClusterSpec.MAX_SIZE; size++) {
+      layout = layout.withMore(List.of("pod " + size));
+      if (grown.with(layout).forecast().reached().stream()
+          .noneMatch(usage -> !usage.evicts() && usage.namespace().equals(name))) {
+        return Optional.of(size);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * A refill would copy the records back from the replicas to which they have migrated, and each
+   * restart for larger storage would bring back more. New pods need no restart.
+   */
+  private static String cure(ObservedCluster observed, int size) {
+    if (size <= observed.spec().size()) {
+      return "wait for the added pods, which make room; if they stay Pending, provide machines for them";
+    }
+    ClusterKey key = observed.resource().key();
+    return "the records stay until your application deletes them again. More pods make room for them, and Kubernetes must be able to schedule those. To add them, "
+        + "run: kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
+            .formatted(key.name(), key.namespace(), size);
+  }
+}
