@@ -434,7 +434,7 @@ public enum Reason implements ApiEnum {
       "MigrationsHeldTooLong",
       Category.OTHER,
       "a pod has been away for more than 15 minutes, and the other nodes have no room to copy its records, so some records lack a replica",
-      "bring the pod back, or add a pod so that the copy fits"),
+      "bring the pod back, or add a pod so that the copy fits; the status also says whether a lost volume can be replaced"),
   DISRUPTION_OVERDUE(
       "DisruptionOverdue",
       Category.OTHER,

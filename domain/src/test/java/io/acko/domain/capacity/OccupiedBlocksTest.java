@@ -45,7 +45,11 @@ class OccupiedBlocksTest {
   @CsvSource({"true, 70", "false, 80"})
   void returningRecordsTakeNewBlocksOnlyOnTheOtherNodes(boolean starts, double expected) {
     NodeStorage storage =
-        new NodeStorage(FILE, new OccupiedBlocks(40.0 * GIB, 30.0 * GIB), 10.0 * GIB, 10.0 * GIB);
+        new NodeStorage(
+            FILE,
+            new OccupiedBlocks(40.0 * GIB, 30.0 * GIB),
+            new DeadRecords(10.0 * GIB, 10.0 * GIB),
+            new DeadRecords(10.0 * GIB, 10.0 * GIB));
     NodeCapacity node =
         new NodeCapacity(
             "a",
@@ -55,7 +59,10 @@ class OccupiedBlocksTest {
             starts);
 
     List<Usage> usages =
-        new NodeForecast(node, Map.of("test", Load.of(40L << 20, 40 * GIB)), _ -> 10.0 * GIB)
+        new NodeForecast(
+                node,
+                Map.of("test", Load.of(40L << 20, 40 * GIB)),
+                _ -> new DeadRecords(10.0 * GIB, 10.0 * GIB))
             .usages();
 
     assertThat(usages).extracting(Usage::limit).containsExactly(Limit.FREE_BLOCKS);

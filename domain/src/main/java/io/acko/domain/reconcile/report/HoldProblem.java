@@ -9,6 +9,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MigrationSettings;
+import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Copies;
@@ -120,7 +121,7 @@ final class HoldProblem {
         && !OrderedPodCreation.applies(observed)) {
       ways.add("raise spec.size to " + size + ", which makes room for the copy");
     }
-    if (!observed.volumesOf(absent.getFirst()).isEmpty()
+    if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))
         && NodeOutage.othersHoldRecordsOf(observed, absent)) {
       ways.add("if the volume of " + pods + " is permanently lost, delete its PVCs and the pod");
     }

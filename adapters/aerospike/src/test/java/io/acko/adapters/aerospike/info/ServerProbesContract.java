@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,14 @@ abstract class ServerProbesContract<C extends ThreeNodeCluster> {
       assertThat(fresh.liveness()).isEqualTo(SUCCESS);
       assertThat(old.readiness(seeds)).isEqualTo(SUCCESS);
 
+      set(staying, "migrate-max-num-incoming=0");
+      assertThat(
+              new ProbeScripts(staying.getLast(), Files.createDirectory(folder.resolve("held")))
+                  .readiness(seeds))
+          .as("during a hold")
+          .isEqualTo(SUCCESS);
+      set(staying, "migrate-max-num-incoming=4");
+
       setMigrateThreads(staying, 8);
       await().atMost(LONGEST).until(() -> fresh.readiness(seeds).equals(SUCCESS));
     }
@@ -59,8 +68,11 @@ abstract class ServerProbesContract<C extends ThreeNodeCluster> {
   }
 
   private static void setMigrateThreads(List<AerospikeEndpoint> servers, int threads) {
-    SetConfigCommand command =
-        new SetConfigCommand("set-config:context=service;migrate-threads=" + threads);
+    set(servers, "migrate-threads=" + threads);
+  }
+
+  private static void set(List<AerospikeEndpoint> servers, String setting) {
+    SetConfigCommand command = new SetConfigCommand("set-config:context=service;" + setting);
     new InfoProtocolCommander().execute(servers, new AdminCommand.SetConfig(command), LONGEST);
   }
 }

@@ -24,9 +24,6 @@ final class ImmutableFields {
   private static final Set<String> OF_PODS =
       Set.of("containers", "tolerations", "activeDeadlineSeconds", "terminationGracePeriodSeconds");
 
-  /** From {@code ValidatePersistentVolumeClaimUpdate}. Only a bound PVC can be resized. */
-  private static final Set<String> OF_BOUND_CLAIMS = Set.of("resources");
-
   private ImmutableFields() {}
 
   static Optional<Rejected> rejection(StoredObject live, JsonObject next) {
@@ -38,7 +35,7 @@ final class ImmutableFields {
                 || !exceptImages(live.spec()).equals(exceptImages(next.map("spec"))));
     boolean claim =
         kind.equals(Kinds.PVC)
-            && differs(live, next, PvcController.isBound(live) ? OF_BOUND_CLAIMS : Set.of());
+            && differs(live, next, PvcController.isBound(live) ? mutableOfBound(live) : Set.of());
     if (set || pod || claim) {
       return Optional.of(Rejected.invalid("spec", "Forbidden: " + refusal(kind)));
     }
@@ -74,5 +71,15 @@ final class ImmutableFields {
       left = left.without(name);
     }
     return left;
+  }
+
+  /**
+   * From {@code ValidatePersistentVolumeClaimUpdate}: a bound PVC can be resized, and the name of
+   * its volume can be set once.
+   */
+  private static Set<String> mutableOfBound(StoredObject pvc) {
+    return pvc.spec().text("volumeName").isPresent()
+        ? Set.of("resources")
+        : Set.of("resources", "volumeName");
   }
 }

@@ -19,6 +19,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,7 @@ class MigrationHoldScenarioTest {
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(5, MeshSettings.slow());
   private final SpecBuilder spec = cluster.spec().gracePeriodSeconds(10).preflight(false);
 
+  private final List<Server> holding = new ArrayList<>();
   private int holds;
   private int mostThreads;
   private boolean stoppedWrites;
@@ -211,19 +213,21 @@ class MigrationHoldScenarioTest {
   @Test
   @Tag("full")
   void podThatStaysAwayForADayStopsNoWriteAndRaisesAWarning() {
-    cluster.withTraffic(40, Duration.ofSeconds(30));
+
     spec.pvcs(true);
     startFilledTo(55);
     cluster.env().aerospike().mesh().fragment();
     cluster.env().operator().setPollInterval(Duration.ofMinutes(1));
     setSchedulable(false);
     drain();
-    cluster.advance(DEADLINE).startTraffic();
+    cluster.advance(DEADLINE);
+    ClientLoad traffic = new ClientLoad(cluster.env(), "test", 40, Duration.ofSeconds(10), "day");
+    traffic.beginUpdates();
     assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD_TOO_LONG)).isEmpty();
 
     cluster.advance(Duration.ofDays(1));
 
-    assertThat(cluster.records().failedWrites()).isZero();
+    assertThat(traffic.acknowledged()).isEqualTo(traffic.attempted()).isGreaterThan(8_000);
     Problem warning = cluster.status().problem(Reason.MIGRATIONS_HELD_TOO_LONG).orElseThrow();
     assertThat(warning.message()).contains("demo-0-2", "one running copy", "Another failure");
     assertThat(warning.action()).contains("raise spec.size to 4", "delete its PVCs and the pod");
@@ -332,11 +336,14 @@ class MigrationHoldScenarioTest {
     assertUnharmed();
   }
 
-  /** Control: an administrator's pause of migrations makes the replacement wait without an end. */
+  /**
+   * Control: an administrator's pause of migrations makes the replacement wait without an end. The
+   * status reports that pause as drift, which no oracle expects in a simulation.
+   */
   @Test
   @Tag("full")
   void oracleFindsARepairThatWaitsForMigrationsThatStandStill() {
-    cluster.expectViolations("StuckRepairOracle");
+    cluster.expectViolations("StuckRepairOracle", "StatusAccuracyOracle");
     spec.replaceLostPods("20s", /* local= */ false).serviceParameter(MigrationRequest.THREADS, 2);
     startFilledTo(30);
     cluster
@@ -496,7 +503,13 @@ class MigrationHoldScenarioTest {
               @Override
               public void reconfigured(Server server, String parameter) {
                 if (parameter.equals(MigrationRequest.THREADS)) {
-                  holds += server.migrateThreads() == 0 ? 1 : 0;
+                  // The hook repeats the operator's request, which is still the same hold.
+                  if (server.migrateThreads() > 0) {
+                    holding.remove(server);
+                  } else if (!holding.contains(server)) {
+                    holding.add(server);
+                    holds++;
+                  }
                   mostThreads = Math.max(mostThreads, server.migrateThreads());
                 }
               }
