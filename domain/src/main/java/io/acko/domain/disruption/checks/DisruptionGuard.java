@@ -35,10 +35,16 @@ public final class DisruptionGuard {
     return run(Invariants.requiredFor(Effect.NONE), cluster);
   }
 
-  /** Returns the cluster key if the cluster is stable. It stops at the first failed check. */
+  /**
+   * Returns the cluster key if the cluster is stable. It stops at the first failed check.
+   * Migrations do not count if the effect of the context skips them.
+   */
   public static Optional<String> stableKey(SafetyContext cluster) {
-    return Invariants.requiredFor(Effect.NONE).stream()
-            .allMatch(check -> check.run(cluster).isEmpty())
+    Set<SafetyCheck> checks = Invariants.requiredFor(Effect.NONE);
+    if (cluster.effect().skipsMigrations()) {
+      checks.removeAll(Invariants.MIGRATIONS_ENDED);
+    }
+    return checks.stream().allMatch(check -> check.run(cluster).isEmpty())
         ? Optional.of(key(cluster))
         : Optional.empty();
   }

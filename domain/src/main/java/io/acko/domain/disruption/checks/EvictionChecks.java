@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -160,8 +161,14 @@ public final class EvictionChecks {
     if (broken.isEmpty() || mayStopAnotherPod()) {
       return false;
     }
+    // A drain may be what repairs the pod for which the others hold migrations.
     SafetyContext others =
-        context.with(new Effect(broken, Effect.Stops.UNREADY_POD, Effect.Returns.WITH_VOLUMES));
+        context.with(
+            new Effect(
+                broken,
+                Effect.Stops.UNREADY_POD,
+                Effect.Returns.WITH_VOLUMES,
+                MigrationHold.isActive(context)));
     boolean haveLeft =
         others.nodes().stream()
             .allMatch(node -> node.membership().size().is(others.members().size()));

@@ -59,6 +59,9 @@ import java.util.Set;
  * is a comparison that supports one invariant. See "Why it is safe" in the design documents.
  */
 final class Invariants {
+  /** The checks that fail for as long as partitions migrate. */
+  static final List<SafetyCheck> MIGRATIONS_ENDED = List.of(NO_MIGRATIONS, STABLE);
+
   private final Effect effect;
   private final Set<SafetyCheck> required = EnumSet.noneOf(SafetyCheck.class);
 
@@ -110,7 +113,7 @@ final class Invariants {
       require(OTHER_PODS_READY, REBALANCED);
     }
     if (!effect.skipsMigrations()) {
-      require(NO_MIGRATIONS, STABLE);
+      required.addAll(MIGRATIONS_ENDED);
     }
     if (isByOperator() && !effect.replacesBrokenPod()) {
       require(NO_OTHER_DISRUPTION);

@@ -36,11 +36,15 @@ public final class MigrationHold {
    * earlier decision stays.
    */
   public static Duration desired(SafetyContext context) {
+    boolean isTold = current(context.observed()).isPositive();
+    if (!isTold && HoldSupport.of(context.observed(), context.members()) != HoldSupport.AVAILABLE) {
+      return Duration.ZERO;
+    }
     Optional<ClusterCapacity> settled = measureIfSettled(context);
     if (settled.isPresent()) {
       return desired(context.observed(), settled.get());
     }
-    if (current(context.observed()).isZero() || (isActive(context) && mayEnd(context))) {
+    if (!isTold || (isActive(context) && mayEnd(context))) {
       return Duration.ZERO;
     }
     return context.spec().lifecycle().migrations().holdLimit();

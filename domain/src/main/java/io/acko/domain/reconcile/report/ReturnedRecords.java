@@ -107,11 +107,11 @@ final class ReturnedRecords {
             .is(true)
         && node.host().uptime() instanceof Reading.Known(Duration uptime)
         && node.namespaces() instanceof Reading.Known(var all)
-        && all.get(name) instanceof ObservedNamespace namespace
-        && namespace.storage().usedBytes() instanceof Reading.Known(Long used)
-        && namespace.partitions().held() instanceof Reading.Known(BigInteger held)
+        && all.containsKey(name)
+        && all.get(name).storage().usedBytes() instanceof Reading.Known(Long used)
+        && all.get(name).partitions().held() instanceof Reading.Known(BigInteger held)
         && held.bitCount() > 0) {
-      return Optional.of(new Share(pod, uptime, namespace, used, held.bitCount()));
+      return Optional.of(new Share(pod, uptime, all.get(name), used, held.bitCount()));
     }
     return Optional.empty();
   }
@@ -124,8 +124,11 @@ final class ReturnedRecords {
     List<String> pods = observed.servers().stream().map(AerospikeEndpoint::pod).toList();
     // The time matters only for the eviction cutoff, which stops no writes.
     if (!(ClusterCapacity.of(observed, pods, Instant.MAX)
-            instanceof Reading.Known(ClusterCapacity measured))
-        || !(measured.loads().get(name) instanceof Load load)) {
+        instanceof Reading.Known(ClusterCapacity measured))) {
+      return Optional.empty();
+    }
+    Load load = measured.loads().get(name);
+    if (load == null) {
       return Optional.empty();
     }
     double growth = full.usedBytes() / (load.dataBytes() * full.namespace().share());

@@ -10,6 +10,8 @@ import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonArray;
@@ -233,6 +235,29 @@ class MigrationHoldScenarioTest {
     assertThat(warning.action()).contains("raise spec.size to 4", "delete its PVCs and the pod");
     apply(() -> setSchedulable(true));
     assertUnharmed();
+  }
+
+  @Test
+  @Tag("full")
+  void podThatCannotStartMayBeDrainedDuringTheHold() {
+    spec.pvcs(true);
+    startFilledTo(55);
+    cluster
+        .env()
+        .kubernetes()
+        .setPodBehavior(
+            new PodBehavior() {
+              @Override
+              public boolean crashes(StoredObject pod) {
+                return true;
+              }
+            });
+    drain();
+
+    cluster.advance(DEADLINE);
+
+    assertThat(servers()).allMatch(Server::holdsMigrations);
+    assertThat(evict()).isTrue();
   }
 
   @Test
