@@ -777,10 +777,11 @@ spec:
                   maxMigrationHold:
                     description: "If the other pods have no room to copy the records\
                       \ of a pod that is restarted or evicted, they hold migrations\
-                      \ until it is back, for at most this long, such as 30m. Some\
-                      \ records have one running copy meanwhile. With 0s, such a restart\
-                      \ or eviction waits for room instead. Defaults to 5 minutes\
-                      \ plus an allowance for the cold start."
+                      \ until it is back or the copy would fit. Some records have\
+                      \ one running copy meanwhile. With 0s, such a restart or eviction\
+                      \ waits for room instead. Another value, such as 30m, is a deadline\
+                      \ after which the pods copy anyway, which can stop writes. By\
+                      \ default there is no deadline."
                     maxLength: 4096
                     type: "string"
                   migrationSpeed:

@@ -251,6 +251,11 @@ class MigrationHoldScenarioTest {
               public boolean crashes(StoredObject pod) {
                 return true;
               }
+
+              @Override
+              public boolean passesProbes(StoredObject pod) {
+                return true;
+              }
             });
     drain();
 
