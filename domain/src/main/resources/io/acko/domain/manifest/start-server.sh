@@ -45,9 +45,12 @@ if [ -r /configmap/aerospike.conf ]; then
   read -r required 2>/dev/null < /configmap/__REQUIRED_KEY__
   if [[ $current == [1-9] ]]; then
     minimum=$current
-    # A server that lacks the current records counts itself, so it needs one node more.
-    if [[ $required == "$current" ]] && ! grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__; then
-      ((minimum += 1))
+    if ! grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__ 2>/dev/null; then
+      # A server that lacks the current records counts itself, so it needs one node more.
+      if [[ $required == "$current" ]]; then ((minimum += 1)); fi
+    elif [[ $required == 1 && $current == 2 ]]; then
+      # This server has every record, and with only one other node it has given none away.
+      minimum=1
     fi
   fi
   # On a full disk, a failed write ends the subshell and the file stays as it is.

@@ -97,6 +97,11 @@ class ServerStartScriptTest {
     start("true").waitFor();
     assertThat(conf).as("a pod without the records").hasContent(file.formatted(3));
 
+    Files.writeString(members, "demo-0-1.demo/3002\n");
+    Files.writeString(directory.resolve(StartupFiles.REQUIRED_MEMBERS), "1");
+    start("true").waitFor();
+    assertThat(conf).as("the only pod with the records").hasContent(file.formatted(1));
+
     Files.delete(minimum);
     start("true").waitFor();
     assertThat(conf).hasContent("service {\n}\n");

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -127,8 +129,21 @@ public record RequiredMembers(List<String> pods, int count) {
     }
     boolean isRecreated = context.topology().statefulSets().isEmpty();
     return isRecreated
-        ? among(podsWithVolume, podsWithVolume.size() - Collections.min(factors) + 1)
+        ? among(podsWithVolume, formerSize(context) - Collections.min(factors) + 1)
         : Optional.empty();
+  }
+
+  /** The cluster may be created again with fewer pods than have records on their PVCs. */
+  private static int formerSize(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    return (int)
+        context.spec().racks().stream()
+            .flatMap(
+                rack ->
+                    IntStream.range(0, ClusterSpec.MAX_SIZE)
+                        .mapToObj(ordinal -> observed.names().pod(rack.id(), ordinal)))
+            .filter(pod -> hasVolume(observed, pod))
+            .count();
   }
 
   /** The PVCs are found by their names, because the StatefulSet may not exist yet. */

@@ -9,6 +9,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Condition;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +26,9 @@ public final class ExemptionOracle implements Oracle {
 
   /** When the cause of each exemption last began. */
   private final Map<Exemption, Instant> causes = new TreeMap<>();
+
+  /** The true conditions in the status writes that were refused since the last successful one. */
+  private List<String> unwritten = List.of();
 
   public ExemptionOracle(SimulationEngine engine, OracleViolations violations) {
     this.engine = engine;
@@ -49,6 +53,10 @@ public final class ExemptionOracle implements Oracle {
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {
+      if (change.isRemoved()) {
+        // The user has deleted the resource before the operator could repeat the refused write.
+        unwritten.forEach(condition -> shown.put(condition, engine.now()));
+      }
       Stream.of(change.before(), change.after())
           .flatMap(cluster -> cluster.clusterStatus().conditionList().stream())
           .filter(condition -> condition.status() == Condition.Status.TRUE)
@@ -61,6 +69,18 @@ public final class ExemptionOracle implements Oracle {
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (call instanceof IoRequest.RecordEvent request) {
       shown.put(request.event().reason(), engine.now());
+    } else if (call instanceof IoRequest.UpdateStatus update
+        && response instanceof IoResponse.Executed(var outcome)) {
+      unwritten =
+          outcome.succeeded()
+              ? List.of()
+              : Stream.concat(
+                      unwritten.stream(),
+                      update.status().conditionList().stream()
+                          .filter(condition -> condition.status() == Condition.Status.TRUE)
+                          .map(condition -> condition.type().text()))
+                  .distinct()
+                  .toList();
     }
   }
 

@@ -76,6 +76,9 @@ public final class WriteBudgetOracle implements Oracle {
 
   private void deleted(StoredObject object) {
     ObjectKey key = object.key();
+    if (hasNeverHadPods(object)) {
+      return; // Its PVC templates are immutable, so the operator replaces it to change them.
+    }
     if (hasAbsentStorageClass(object)) {
       return; // It can never hold data, and only its replacement corrects that.
     }
@@ -89,6 +92,13 @@ public final class WriteBudgetOracle implements Oracle {
     } else if (seen.values().stream().anyMatch(cluster -> wants(cluster, key))) {
       violations.report(this, key + " was deleted although its rack is in the spec");
     }
+  }
+
+  /** A new rack of a cluster with eight pods starts without replicas. */
+  private static boolean hasNeverHadPods(StoredObject object) {
+    return object.key().kind().equals(Kinds.STATEFUL_SET)
+        && object.generation() == 1
+        && object.replicas() == 0;
   }
 
   private static boolean hasAbsentStorageClass(StoredObject object) {

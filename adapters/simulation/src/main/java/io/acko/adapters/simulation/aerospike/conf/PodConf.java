@@ -44,12 +44,10 @@ public record PodConf(
       return text;
     }
     Optional<Integer> current = StartupFiles.number(configMap, StartupFiles.MIN_CLUSTER_SIZE);
-    boolean countsItself =
-        current.equals(StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS))
-            && !StartupFiles.members(configMap).contains(pod);
+
     String line =
         current
-            .map(size -> "\tmin-cluster-size " + (countsItself ? size + 1 : size) + "\n")
+            .map(size -> "\tmin-cluster-size " + ownMinimum(size, configMap) + "\n")
             .or(
                 () ->
                     MINIMUM
@@ -90,5 +88,13 @@ public record PodConf(
         .skip(ordinal)
         .findFirst()
         .orElse(new AerospikeNodeId(Integer.parseInt(numbers.group(1)), ordinal).text());
+  }
+
+  private int ownMinimum(int current, JsonObject configMap) {
+    int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(0);
+    if (!StartupFiles.members(configMap).contains(pod)) {
+      return required == current ? current + 1 : current;
+    }
+    return required == 1 && current == 2 ? 1 : current;
   }
 }

@@ -30,6 +30,8 @@ class PastFailuresTest {
     "a missing pod waits behind an unready one after a failed spec, short, 1600199",
     "a pod gets a new PVC before the operator sees it, short, 1610417",
     "two pods stop while the replication factor changes, short, 1611817",
+    "a cluster is created again with fewer pods than PVCs, swarm, 1710286",
+    "the only pod with records restarts beside a lost machine, short, 1710458",
     "a scale-down follows a truncation, short, 1200431",
     "the replacement of an evicted pod is killed, short, 1200493",
     "a drain follows a scale-down to two pods, short, 1200595",
