@@ -6527,6 +6527,11 @@ spec:
                       items:
                         type: "string"
                       type: "array"
+                    largeTruncation:
+                      description: "True after a truncation that was large or whose\
+                        \ size is unknown. The forecast is then more cautious about\
+                        \ record eviction."
+                      type: "boolean"
                     limitPercent:
                       description: "Used percentage at which writes stop."
                       format: "int32"

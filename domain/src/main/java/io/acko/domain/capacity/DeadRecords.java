@@ -1,14 +1,37 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.observation.ObservedContents;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.status.NamespaceStatus;
+
 /**
  * Two estimates of the removed records that a cold start brings back. The server does not report
  * them, so neither figure is a bound.
  *
  * @param likelyBytes the amount that was seen to go. It is compared with the limits that stop
  *     writes, because more room cures an underestimate
- * @param cautiousBytes at least as much, and after a truncation all the room that could hold such
- *     records. It is compared with the eviction thresholds, because an eviction cannot be undone
+ * @param cautiousBytes at least as much, and after a large truncation all the room that could hold
+ *     such records. It is compared with the eviction thresholds, because an eviction cannot be
+ *     undone
  */
 public record DeadRecords(double likelyBytes, double cautiousBytes) {
   static final DeadRecords NONE = new DeadRecords(0, 0);
+
+  /** A truncation is small below this part of a node's storage. */
+  private static final double SMALL_PART = 0.02;
+
+  /**
+   * Returns whether a truncation may have left many records on this node. No statistic counts them
+   * (8.1.2). The evidence is a fall of the usage, or else that the truncated sets are large again.
+   *
+   * @param copyBytes the present size of one copy of all records
+   */
+  public static boolean isTruncationLarge(
+      ObservedNamespace namespace, NamespaceStatus.DiskPeak earlier, double copyBytes) {
+    ObservedContents contents = namespace.storage().contents();
+    double fall = Math.max(0, (double) earlier.usedBytes() - copyBytes) * namespace.share();
+    double small = SMALL_PART * namespace.storage().totalBytes().known().orElse(0L).doubleValue();
+    return contents.truncated()
+        && (earlier.largeTruncation() || fall + (double) contents.bytesSinceTruncation() >= small);
+  }
 }

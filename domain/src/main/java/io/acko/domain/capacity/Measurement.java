@@ -232,9 +232,9 @@ final class Measurement {
     DiskPeak earlier = status(name).map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
     double peak =
         Math.max((double) usage.occupiedBytes(), earlier.loadableBytes(namespace.share()));
-    double room =
-        Math.max(
-            0, Math.min(peak, (double) limits.totalBytes()) - limits.leastOverheadBytes() - used);
+    double written = Math.min(peak, (double) limits.totalBytes()) - limits.leastOverheadBytes();
+    // The unused end of a block has never held a record.
+    double room = Math.max(0, written * OccupiedBlocks.fillWhenWritten(load) - used);
     ObservedContents contents = usage.contents();
     double recordBytes = value(namespace.objects()) > 0 ? used / value(namespace.objects()) : room;
     double evicted = contents.evictions() * recordBytes;
@@ -245,18 +245,25 @@ final class Measurement {
     double explainedFall =
         contents.truncated() ? fall : Math.min(fall, deletes * LARGE_RECORD_BYTES);
     double deleted = Math.max(deletes * recordBytes, explainedFall);
-    DeadRecords withEvicted = within(room, deleted + evicted, contents);
+    boolean mayFillRoom =
+        status(name).isEmpty()
+            ? contents.truncated()
+            : DeadRecords.isTruncationLarge(namespace, earlier, load.dataBytes());
+    DeadRecords withEvicted = within(room, deleted + evicted, mayFillRoom);
     return new NodeStorage(
         limits,
         blocks,
-        usage.hasEvictionCutoff() ? within(room, deleted, contents) : withEvicted,
+        usage.hasEvictionCutoff() ? within(room, deleted, mayFillRoom) : withEvicted,
         withEvicted);
   }
 
-  /** New records can hide how much a truncation has removed, so it may have left the whole room. */
-  private static DeadRecords within(double room, double removedBytes, ObservedContents contents) {
+  /**
+   * New records can hide how much a large truncation has removed, so it may have left the whole
+   * room.
+   */
+  private static DeadRecords within(double room, double removedBytes, boolean mayFillRoom) {
     double likely = Math.min(room, removedBytes);
-    return new DeadRecords(likely, contents.truncated() ? room : likely);
+    return new DeadRecords(likely, mayFillRoom ? room : likely);
   }
 
   private NodeMemory memory(Server server, double ofRecords) {

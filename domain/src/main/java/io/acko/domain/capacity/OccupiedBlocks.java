@@ -61,7 +61,7 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
    * Returns the live part of a new block. For example, two records of 3 MiB fill 0.75 of it. Only
    * the mean size of the records is known.
    */
-  private static double fillWhenWritten(Load load) {
+  static double fillWhenWritten(Load load) {
     if (load.records() <= 0 || load.dataBytes() <= 0) {
       return 1;
     }

@@ -165,7 +165,18 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         DELETES.stream().mapToLong(key -> value(key).orElse(0L)).sum(),
         value("evicted_objects").orElse(0L),
         hasTruncatedSet || isPositive("truncate_lut"),
+        bytesSinceTruncation(sets),
         Collections.unmodifiableSortedMap(usage));
+  }
+
+  private long bytesSinceTruncation(List<InfoFields> sets) {
+    if (isPositive("truncate_lut")) {
+      return value("data_used_bytes").orElse(0L);
+    }
+    return sets.stream()
+        .filter(set -> set.count("truncate_lut").known().orElse(0L) > 0)
+        .mapToLong(set -> set.count("data_used_bytes").known().orElse(0L))
+        .sum();
   }
 
   Map<ServiceStatistic, Long> serviceStatistics(int sets) {

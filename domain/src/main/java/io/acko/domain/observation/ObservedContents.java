@@ -14,6 +14,8 @@ import java.util.SortedMap;
  * @param deletes the deleted records of which this node was the master
  * @param evictions the evicted records, with replicas
  * @param truncated whether the namespace or one of its sets was truncated
+ * @param bytesSinceTruncation the bytes that the truncated sets, or the truncated namespace, have
+ *     again
  */
 public record ObservedContents(
     boolean inMemory,
@@ -23,6 +25,7 @@ public record ObservedContents(
     long deletes,
     long evictions,
     boolean truncated,
+    long bytesSinceTruncation,
     SortedMap<String, SetUsage> sets) {
   /** The records of a set on the node, and its quotas, of which 0 is none. */
   public record SetUsage(long records, long dataBytes, long recordQuota, long byteQuota) {}

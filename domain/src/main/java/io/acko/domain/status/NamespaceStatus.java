@@ -38,9 +38,11 @@ public record NamespaceStatus(
    * @param nodeBytes on one node, at any time
    * @param usedBytes the largest size of one copy of the live records, since the last time that no
    *     server reported a removal
+   * @param largeTruncation whether a truncation was large, or happened before the first
+   *     observation. It is remembered because new records later hide the fall of the usage
    */
-  public record DiskPeak(long copyBytes, long nodeBytes, long usedBytes) {
-    public static final DiskPeak NONE = new DiskPeak(0, 0, 0);
+  public record DiskPeak(long copyBytes, long nodeBytes, long usedBytes, boolean largeTruncation) {
+    public static final DiskPeak NONE = new DiskPeak(0, 0, 0, false);
 
     /**
      * Estimates the most that a cold start can load on a node with this share of one copy. It skips

@@ -50,6 +50,26 @@ class DeadRecordsTest {
     assertThat(reachedByStart()).containsOnly(Limit.EVICT_USED);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a small set, 55, 0, false",
+    "a large set that is loaded again, 55, 20, true",
+    "a large set whose room another set takes, 35, 0, true"
+  })
+  void onlyALargeTruncationOfASetIsExpectedToEvict(
+      String name, int lowest, int gibInSet, boolean evicts) {
+    String threshold = "storage-engine.evict-used-pct=65";
+    String set =
+        "ns=test:set=tmp:objects=10:data_used_bytes=%d:truncate_lut=1;".formatted(gibInSet * GIB);
+    report(55, threshold);
+
+    cluster.podNames().forEach(pod -> cluster.pod(pod).responses().set("sets/test", set));
+    report(lowest, threshold);
+    report(55, threshold);
+
+    assertThat(reachedByStart().contains(Limit.EVICT_USED)).as(name).isEqualTo(evicts);
+  }
+
   private void report(int usedPercent, String statistic) {
     List<String> statistics =
         List.of(

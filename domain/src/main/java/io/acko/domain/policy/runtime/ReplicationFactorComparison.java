@@ -12,6 +12,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.PendingPods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -87,7 +88,7 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
         case ABSENT, ENDED -> {}
         case RUNNING -> {
           if (pod.terminating() || !isOrphan(pod.name()) || running(pod.name()).known().isEmpty()) {
-            unknown.add(hanging(pod.name()));
+            unknown.add(PendingPods.mayHang(pod.name()));
           }
         }
         case UNKNOWN ->
@@ -106,14 +107,6 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
       }
     }
     return unknown;
-  }
-
-  /** A pod that is down is not awaited, so deleting a hanging pod unblocks the change. */
-  private static String hanging(String pod) {
-    return pod
-        + " is running but not ready; if it hangs, kubectl delete pod "
-        + pod
-        + " unblocks the change but loses the in-memory data that only this pod holds";
   }
 
   /**

@@ -15,6 +15,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -66,14 +67,18 @@ public final class RoomReduction {
             instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> causes))) {
       return Optional.empty();
     }
+    String cause =
+        context.observed().pods().stream()
+            .filter(pod -> pod.server() == ServerContainerState.RUNNING && !pod.terminating())
+            .map(pod -> PendingPods.mayHang(pod.name()))
+            .findFirst()
+            .orElse(causes.getFirst().message());
+    Usage first = tightened.getFirst();
     return Optional.of(
         PolicyResult.waitFor(
             Reason.AWAITING_STABLE_CLUSTER,
-            "The spec is not applied yet: it leaves namespace %s less room before %s is reached, and the cluster is not stable, because %s"
-                .formatted(
-                    tightened.getFirst().namespace(),
-                    tightened.getFirst().limit().setting(),
-                    causes.getFirst().message()),
+            "The spec waits for a stable cluster, because it brings namespace %s closer to %s: %s"
+                .formatted(first.namespace(), first.limit().setting(), cause),
             RECHECK));
   }
 

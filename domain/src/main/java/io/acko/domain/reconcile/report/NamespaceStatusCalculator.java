@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.DeadRecords;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.NamespaceLimits;
 import io.acko.domain.failure.Reading;
@@ -131,6 +132,8 @@ public final class NamespaceStatusCalculator {
 
   private DiskPeak diskPeak(boolean exact) {
     DiskPeak peak = before.map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
+    long copyBytes = peak.copyBytes();
+    long nodeBytes = peak.nodeBytes();
     // A cold start does not load the partitions that a node held only during a migration.
     boolean stable =
         isSettled() && observed.status().trueCondition(ConditionType.RECONCILING).isEmpty();
@@ -142,29 +145,46 @@ public final class NamespaceStatusCalculator {
       long step = storage.totalBytes().known().orElse(0L) * USAGE_STEP / 100;
       long occupied = storage.occupiedBytes();
       double share = node.namespace().share();
-      if (stable && occupied >= peak.copyBytes() * share + step) {
-        peak =
-            new DiskPeak(
-                Math.round(occupied / share),
-                Math.max(occupied, peak.nodeBytes()),
-                peak.usedBytes());
-      } else if (occupied >= peak.nodeBytes() + step) {
-        peak = new DiskPeak(peak.copyBytes(), occupied, peak.usedBytes());
+      if (stable && occupied >= copyBytes * share + step) {
+        copyBytes = Math.round(occupied / share);
+        nodeBytes = Math.max(occupied, nodeBytes);
+      } else if (occupied >= nodeBytes + step) {
+        nodeBytes = occupied;
       }
     }
-    // Each step of the usage writes the status, so the used bytes need no steps of their own.
-    if (!exact || !isSettled() || peak.equals(DiskPeak.NONE)) {
+    if (nodeBytes == 0) {
       return peak;
     }
-    return new DiskPeak(peak.copyBytes(), peak.nodeBytes(), peakUsedBytes(peak.usedBytes()));
+    // Each step of the usage writes the status, so the used bytes need no steps of their own.
+    long usedBytes = exact && isSettled() ? peakUsedBytes(peak.usedBytes()) : peak.usedBytes();
+    return new DiskPeak(copyBytes, nodeBytes, usedBytes, hasLargeTruncation(peak));
+  }
+
+  /** The answer stays true until no server of the stable cluster reports a truncation. */
+  private boolean hasLargeTruncation(DiskPeak stored) {
+    boolean isTruncated = nodes.stream().anyMatch(node -> node.storage().contents().truncated());
+    if (before.isEmpty()) {
+      return isTruncated;
+    }
+    if (!isSettled()) {
+      return stored.largeTruncation();
+    }
+    return nodes.stream()
+        .anyMatch(
+            node ->
+                DeadRecords.isTruncationLarge(node.namespace(), stored, (double) usedByOneCopy()));
+  }
+
+  private long usedByOneCopy() {
+    double copies = nodes.stream().mapToDouble(node -> node.namespace().share()).sum();
+    return Math.round(sum(namespace -> namespace.storage().usedBytes()) / copies);
   }
 
   /**
    * A fall is forgotten while no server reports a removal, because expired records do not return.
    */
   private long peakUsedBytes(long stored) {
-    double copies = nodes.stream().mapToDouble(node -> node.namespace().share()).sum();
-    long used = Math.round(sum(namespace -> namespace.storage().usedBytes()) / copies);
+    long used = usedByOneCopy();
     return nodes.stream().anyMatch(node -> node.namespace().hasDeletes())
         ? Math.max(stored, used)
         : used;

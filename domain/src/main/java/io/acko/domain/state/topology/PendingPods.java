@@ -519,4 +519,12 @@ public final class PendingPods {
         ? "is initializing, and must reach the heartbeat port of " + required + " to start"
         : "is initializing";
   }
+
+  /** Describes a server for which a change waits, and that may never become ready by itself. */
+  public static String mayHang(String pod) {
+    return pod
+        + " is running but not ready; if it hangs, kubectl delete pod "
+        + pod
+        + " unblocks the change but loses the in-memory data that only this pod holds";
+  }
 }

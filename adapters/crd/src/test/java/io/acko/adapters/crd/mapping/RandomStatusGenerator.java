@@ -117,7 +117,7 @@ final class RandomStatusGenerator {
                     maybe(() -> one(Reason.values())),
                     count(),
                     count(),
-                    new NamespaceStatus.DiskPeak(count(), count(), count())))),
+                    new NamespaceStatus.DiskPeak(count(), count(), count(), count() % 2 == 0)))),
         maybe(this::progress),
         maybe(() -> new LastBackup(text(), time(), time(), text())),
         maybe(

@@ -165,9 +165,8 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
       others.subList(0, podsAway).clear();
       double copied = fullest(others, after) * perPartition;
       double records = held ? fullest(staying, after) * perPartition : copied;
-      double evictable = Math.max(copied, mostLoadable(fullest(staying, after) * perPartition));
-      if (!hasRoom(levels(before, records, evictable, evicts), present)
-          || !hasRoom(levels(after, records, evictable, evicts), present)) {
+      if (!hasRoom(levels(before, records, copied, evicts), present)
+          || !hasRoom(levels(after, records, copied, evicts), present)) {
         return false;
       }
     }
@@ -251,16 +250,5 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
             .anyMatch(server -> server.namespaces().getFirst().overwritten() > 0);
     return blocks.recordBytes()
         / (fragmented ? blocks.perOverwrittenRecord() : blocks.perFreshRecord());
-  }
-
-  /**
-   * Returns how many records a node with this many may have after a cold start. The client
-   * truncates a set, and no statistic tells truncated records from other gaps on a disk (8.1.2).
-   * That doubt justifies a wait before an eviction, which loses records, but not before
-   * stop-writes.
-   */
-  private double mostLoadable(double records) {
-    boolean onDisk = mesh.running().getFirst().setting("test", "storage-engine.filesize") > 0;
-    return onDisk ? records / blockFill() : records;
   }
 }

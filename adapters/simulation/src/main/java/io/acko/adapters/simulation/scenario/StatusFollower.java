@@ -94,16 +94,11 @@ final class StatusFollower {
         .anyMatch(
             data -> {
               long threshold = server.setting(data.namespace(), "storage-engine.evict-used-pct");
-              return threshold > 0
-                  && (data.overwritten() > 0
-                      || StorageUsage.of(server, data).usedShare() >= threshold);
+              return threshold > 0 && StorageUsage.of(server, data).usedShare() >= threshold;
             });
   }
 
-  /**
-   * A disk that was filled to the threshold keeps the records that were removed since. On a
-   * fragmented disk, the operator cannot tell truncated records from other gaps.
-   */
+  /** A disk that was filled to the threshold keeps the records that were removed since. */
   private Optional<Long> advisedThreshold() {
     if (!wasAtThreshold) {
       return Optional.empty();

@@ -32,7 +32,10 @@ record NamespaceStatusEntry(
         Optional<Long> peakOccupiedNodeBytes,
     @JsonPropertyDescription(
             "Largest size of a copy before records were removed, in bytes. The fall since then is an estimate of what a cold start brings back.")
-        Optional<Long> peakUsedBytes) {
+        Optional<Long> peakUsedBytes,
+    @JsonPropertyDescription(
+            "True after a truncation that was large or whose size is unknown. The forecast is then more cautious about record eviction.")
+        Optional<Boolean> largeTruncation) {
 
   static NamespaceStatusEntry of(NamespaceStatus status) {
     return new NamespaceStatusEntry(
@@ -47,7 +50,8 @@ record NamespaceStatusEntry(
         status.migratingPartitions(),
         Optional.of(status.diskPeak().copyBytes()).filter(bytes -> bytes != 0),
         Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes != 0),
-        Optional.of(status.diskPeak().usedBytes()).filter(bytes -> bytes != 0));
+        Optional.of(status.diskPeak().usedBytes()).filter(bytes -> bytes != 0),
+        Optional.of(status.diskPeak().largeTruncation()).filter(Boolean::booleanValue));
   }
 
   NamespaceStatus toDomain() {
@@ -64,6 +68,7 @@ record NamespaceStatusEntry(
         new NamespaceStatus.DiskPeak(
             peakOccupiedBytes.orElse(0L),
             peakOccupiedNodeBytes.orElse(0L),
-            peakUsedBytes.orElse(0L)));
+            peakUsedBytes.orElse(0L),
+            largeTruncation.orElse(false)));
   }
 }
