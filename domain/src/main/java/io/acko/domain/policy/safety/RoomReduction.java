@@ -14,6 +14,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -113,8 +114,18 @@ public final class RoomReduction {
   private static boolean mayNeedSpec(ReconcileContext context, ClusterSpec earlier) {
     return context.spec().size() > earlier.size()
         || !FullNodes.of(context.safety()).isEmpty()
+        || isChangingFactors(context, earlier)
         || StalledMigrations.isStalled(context.observed())
         || context.safety().members().stream().anyMatch(pod -> podMayNeedSpec(context, pod));
+  }
+
+  /**
+   * The operator can stop after it has set a new factor on some nodes. The others must get it too.
+   */
+  private static boolean isChangingFactors(ReconcileContext context, ClusterSpec earlier) {
+    ReplicationFactors accepted = ReplicationFactors.of(earlier);
+    return context.safety().nodes().stream()
+        .anyMatch(node -> ReplicationFactors.of(node).map(accepted::differFrom).is(true));
   }
 
   private static boolean podMayNeedSpec(ReconcileContext context, String name) {

@@ -65,6 +65,14 @@ class CapacityGuardPolicyTest {
   }
 
   @Test
+  void editDoesNotWaitWhileOnlyTheOperatorCanMakeTheFactorsEqual() {
+    TestCluster cluster = edited("evict-used-pct: 60");
+    cluster.pod("demo-0-0").responses().set("namespace/test/replication-factor", "3");
+
+    assertThat(waitOf(cluster)).isEmpty();
+  }
+
+  @Test
   void editThatAddsRoomDoesNotWaitForAnAbsentPod() {
     assertThat(waitOf(drained(edited("stop-writes-used-pct: 80")))).isEmpty();
   }
