@@ -67,7 +67,7 @@ final class NodeForecast {
     return usages;
   }
 
-  /** A node that starts finds removed records in its own blocks. The others store them anew. */
+  /** A node that starts finds removed records in its own blocks. The others use new blocks. */
   private Held held(String name, NodeStorage storage, Load share, double dead, Load cautiousLoad) {
     Load load = share.plusBytes(dead);
     NamespaceLimits limits = storage.limits();
