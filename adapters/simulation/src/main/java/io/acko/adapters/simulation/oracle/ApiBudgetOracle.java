@@ -177,6 +177,7 @@ public final class ApiBudgetOracle implements Oracle {
     boolean protective =
         call instanceof IoRequest.Write(var owner, var step)
             && (PermanentFailureOracle.protectsPods(step)
+                || PermanentFailureOracle.repairs(owner, step)
                 || views
                     .view(owner.key())
                     .filter(view -> PermanentFailureOracle.changesOnlyMinimum(step, view))

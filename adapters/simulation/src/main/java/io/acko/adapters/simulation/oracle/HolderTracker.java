@@ -99,6 +99,11 @@ public final class HolderTracker implements Oracle, MeshListener {
     return minimumMayBeTooLow;
   }
 
+  /** Returns the volumes of cut-off servers without which this group has restored all replicas. */
+  List<Volume> volumesLeftBehindBy(List<Server> group) {
+    return volumesOf(leftBehind.stream().takeWhile(one -> !group.contains(one)).toList());
+  }
+
   boolean hasJoiners() {
     return !joiners.isEmpty();
   }

@@ -48,4 +48,10 @@ record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
     return new Holders(
         Stream.concat(volumes.stream(), more.stream()).distinct().toList(), replicas, acrossRacks);
   }
+
+  /** Leaves out volumes whose records the other holders have copied since. */
+  Holders without(List<Volume> copied) {
+    List<Volume> remaining = absentFrom(copied);
+    return new Holders(remaining, Math.min(replicas, remaining.size()), acrossRacks);
+  }
 }

@@ -6,6 +6,7 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WriteStep;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
  * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. The only
  * exception is the pod that is replaced, or removed with {@code maxIgnorablePods}: if all other
  * nodes report a cluster without it, or if it is the only node, its Kubernetes node is unreachable
- * and the user has allowed the data loss.
+ * and the user has allowed the data loss. A member that {@linkplain #listensOnAnotherPort can never
+ * respond} may be replaced too.
  */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations violations;
@@ -94,7 +96,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
         if (nodes.keySet().equals(Set.of(restart.pod())) && isLostWithOverride(restart, owner)) {
           return;
         }
-        if (hasLeft(restart.pod(), nodes)) {
+        if (hasLeft(restart.pod(), nodes) || listensOnAnotherPort(restart.pod(), nodes)) {
           nodes.remove(restart.pod());
         }
       } else if (step instanceof WriteStep.Scale scale
@@ -141,6 +143,25 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
                         .getValue()
                         .flatMap(node -> node.membership().size())
                         .is(nodes.size() - 1));
+  }
+
+  /**
+   * If the service port is edited between the creation of a pod and the start of its server, the
+   * server joins but refuses connections on the pod's port. Only a replacement ends that. The other
+   * nodes must then report a complete cluster without migrations.
+   */
+  private static boolean listensOnAnotherPort(
+      String pod, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
+    return nodes.size() > 1
+        && new Reading.Unknown<AerospikeNodeInfo>(AerospikeEndpoint.CONNECTION_REFUSED)
+            .equals(nodes.get(pod))
+        && nodes.entrySet().stream()
+            .filter(other -> !other.getKey().equals(pod))
+            .map(Map.Entry::getValue)
+            .allMatch(
+                other ->
+                    other.flatMap(node -> node.membership().size()).is(nodes.size())
+                        && other.flatMap(node -> node.migrations().partitionsRemaining()).is(0L));
   }
 
   private void evaluate(WriteStep step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {

@@ -155,7 +155,13 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
       return Optional.of(Exemption.MEMBERSHIP_NOT_OBSERVED);
     }
     return Optional.of(Exemption.OLD_COPY_UPDATED)
-        .filter(_ -> !stub && holders.areCoveredBy(present));
+        .filter(
+            _ ->
+                !stub
+                    && (holders.areCoveredBy(present)
+                        || holders
+                            .without(tracker.volumesLeftBehindBy(group))
+                            .areCoveredBy(present)));
   }
 
   private void excuse(Exemption exemption, Server through, List<Server> group) {

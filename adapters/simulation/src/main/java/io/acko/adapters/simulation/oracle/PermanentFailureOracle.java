@@ -152,7 +152,7 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   /** Returns whether the step only brings back what the cluster had under an earlier spec. */
-  private static boolean repairs(ClusterResource owner, WriteStep step) {
+  static boolean repairs(ClusterResource owner, WriteStep step) {
     ClusterStatus status = owner.status();
     int members =
         status
