@@ -95,6 +95,7 @@ public final class TestCluster {
     private String machine = "";
     private String templateHash = "t1";
     private final TreeMap<String, String> settings = new TreeMap<>();
+    private boolean timesOut;
     private Optional<FakeInfoResponses> responses;
 
     private Pod(String name, Making made, Optional<FakeInfoResponses> answers) {
@@ -263,6 +264,12 @@ public final class TestCluster {
     public Pod toldToHold(Duration deadline) {
       migrationHold = Optional.of(deadline);
       return this;
+    }
+
+    /** Unlike a refused connection, a timeout leaves open whether the server serves clients. */
+    public Pod timingOut() {
+      timesOut = true;
+      return unreachable();
     }
 
     public Pod unreachable() {
@@ -792,7 +799,9 @@ public final class TestCluster {
     long asked = seen.stream().filter(ObservedPod::isServerStarted).count();
     TreeMap<String, Reading<AerospikeNodeInfo>> nodes = new TreeMap<>();
     for (ObservedPod pod : seen) {
-      if (pod.isServerReady()) {
+      if (pods.get(pod.name()).timesOut) {
+        nodes.put(pod.name(), new Reading.Unknown<>("no response within 2000 ms"));
+      } else if (pod.isServerReady()) {
         nodes.put(
             pod.name(),
             pods.get(pod.name())

@@ -57,11 +57,16 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
             .filter(NodeCapacity::starts)
             .flatMap(node -> node.namespaces().values().stream())
             .anyMatch(storage -> storage.dead().cautiousBytes() > 0);
+    boolean hasNewId =
+        after.nodes().stream()
+            .anyMatch(
+                node -> loads.keySet().stream().anyMatch(name -> after.peakFactor(node, name) > 1));
     return assess(
         Assessment.Change.START,
         "when "
             + names(pods)
             + " started"
+            + (hasNewId ? " with a new node ID" : "")
             + (loadsDead ? " and deleted records return (their amount is an estimate)" : ""),
         after);
   }

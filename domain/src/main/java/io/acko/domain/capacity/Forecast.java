@@ -39,10 +39,7 @@ public record Forecast(List<Usage> usages) {
         });
     return new Forecast(
         layout.nodes().stream()
-            .flatMap(
-                node ->
-                    new NodeForecast(node, shares, name -> layout.returning(node, name))
-                        .usages().stream())
+            .flatMap(node -> new NodeForecast(node, shares, layout).usages().stream())
             .toList());
   }
 

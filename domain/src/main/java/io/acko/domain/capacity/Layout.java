@@ -88,6 +88,20 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
     return Math.min(loaded, onOthers * commonPart);
   }
 
+  /**
+   * Returns how many times its share a node holds at most while it joins. For example, a node that
+   * holds half of the records and starts with a new ID gets another half. About half of that is on
+   * its disk already, so it may hold 1.5 times its share for a while.
+   */
+  double peakFactor(NodeCapacity node, String namespace) {
+    NodeStorage storage = node.namespaces().get(namespace);
+    return node.start() == NodeCapacity.Start.NEW_ID
+            && storage != null
+            && storage.hasRecordsOnDisk()
+        ? 2 - share(namespace)
+        : 1;
+  }
+
   /** Returns the part of one replica that the fullest node holds on average, up to 1. */
   double share(String namespace) {
     List<Reading<String>> ids =

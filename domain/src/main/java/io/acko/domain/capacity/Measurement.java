@@ -213,7 +213,7 @@ final class Measurement {
         server.info().nodeId(),
         namespaces,
         memory(server, memoryOfRecords),
-        /* starts= */ false);
+        NodeCapacity.Start.NONE);
   }
 
   /**

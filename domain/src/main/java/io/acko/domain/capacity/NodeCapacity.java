@@ -19,14 +19,39 @@ import java.util.function.UnaryOperator;
  * One node of a {@link Layout}.
  *
  * @param id its node ID, which decides whether it has a partner (ADR 0091)
- * @param starts whether its server starts in the change, and loads what its storage holds
+ * @param start whether and how its server starts in the change
  */
 public record NodeCapacity(
     String pod,
     Reading<String> id,
     Map<String, NodeStorage> namespaces,
     NodeMemory memory,
-    boolean starts) {
+    Start start) {
+
+  /** A server that starts loads what its storage holds. */
+  public enum Start {
+    /** The server keeps running. */
+    NONE,
+    /** The server gets the partitions back that it has loaded. */
+    SAME_ID,
+    /**
+     * The server has another node ID, so it gets other partitions. It keeps the loaded ones until
+     * their migration has ended (server 8.1.2).
+     */
+    NEW_ID
+  }
+
+  public boolean starts() {
+    return start != Start.NONE;
+  }
+
+  /**
+   * Returns this starting node with the ID that its pod gets. An unknown ID counts as a new one.
+   */
+  public NodeCapacity startingAs(Reading<String> next) {
+    boolean isSame = next.known().isPresent() && next.equals(id);
+    return isSame ? this : new NodeCapacity(pod, next, namespaces, memory, Start.NEW_ID);
+  }
 
   /** Returns the node with the limits of a rack. It drops namespaces that the spec lacks. */
   public NodeCapacity asSpecified(ClusterSpec spec, Rack rack, ObjectNames names) {
@@ -40,7 +65,7 @@ public record NodeCapacity(
               }
             });
     return new NodeCapacity(
-        pod, id, configured, memory.withPodLimit(NodeMemory.limitIn(spec)), starts);
+        pod, id, configured, memory.withPodLimit(NodeMemory.limitIn(spec)), start);
   }
 
   /** Returns the node as it starts again, with these namespaces empty. */
@@ -48,7 +73,7 @@ public record NodeCapacity(
     SortedMap<String, NodeStorage> kept = new TreeMap<>(namespaces);
     emptied.forEach(
         name -> kept.computeIfPresent(name, (_, storage) -> NodeStorage.empty(storage.limits())));
-    return new NodeCapacity(pod, id, kept, memory, /* starts= */ true);
+    return new NodeCapacity(pod, id, kept, memory, Start.SAME_ID);
   }
 
   /** Returns the node after a {@code set-config}, which may concern no limit. */
@@ -64,7 +89,7 @@ public record NodeCapacity(
   }
 
   NodeCapacity running() {
-    return new NodeCapacity(pod, id, namespaces, memory, /* starts= */ false);
+    return new NodeCapacity(pod, id, namespaces, memory, Start.NONE);
   }
 
   /** Returns another running node with the same limits. */
@@ -74,13 +99,13 @@ public record NodeCapacity(
         new Reading.Unknown<>("not reported"),
         restarted(namespaces.keySet()).namespaces,
         memory,
-        /* starts= */ false);
+        Start.NONE);
   }
 
   NodeCapacity withStorage(String namespace, UnaryOperator<NodeStorage> change) {
     SortedMap<String, NodeStorage> changed = new TreeMap<>(namespaces);
     changed.computeIfPresent(namespace, (_, storage) -> change.apply(storage));
-    return new NodeCapacity(pod, id, changed, memory, starts);
+    return new NodeCapacity(pod, id, changed, memory, start);
   }
 
   NodeCapacity withLimits(String namespace, UnaryOperator<NamespaceLimits> change) {
@@ -93,6 +118,6 @@ public record NodeCapacity(
   }
 
   NodeCapacity withPodLimit(double bytes) {
-    return new NodeCapacity(pod, id, namespaces, memory.withPodLimit(bytes), starts);
+    return new NodeCapacity(pod, id, namespaces, memory.withPodLimit(bytes), start);
   }
 }

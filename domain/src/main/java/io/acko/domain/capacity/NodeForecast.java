@@ -4,7 +4,6 @@ import io.acko.domain.observation.CapacitySetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** Compares the records of one node with its limits, as the server does (8.1.2, nsup.c). */
 final class NodeForecast {
@@ -33,26 +32,25 @@ final class NodeForecast {
     }
   }
 
-  /** For a node to which no removed records return from others. */
+  /** For a node that is judged without the other nodes. */
   NodeForecast(NodeCapacity node, Map<String, Load> shares) {
-    this(node, shares, _ -> DeadRecords.NONE);
+    this(node, shares, new Layout(List.of(node), Map.of()));
   }
 
-  NodeForecast(
-      NodeCapacity node, Map<String, Load> shares, Function<String, DeadRecords> returning) {
+  NodeForecast(NodeCapacity node, Map<String, Load> shares, Layout layout) {
     this.node = node;
     shares.forEach(
         (name, share) -> {
           NodeStorage storage = node.namespaces().get(name);
           if (storage != null) {
-            DeadRecords dead = node.starts() ? storage.dead() : returning.apply(name);
+            DeadRecords dead = node.starts() ? storage.dead() : layout.returning(node, name);
             namespaces.add(
                 held(
                     name,
                     storage,
                     share,
                     dead.likelyBytes(),
-                    share.plusBytes(dead.cautiousBytes())));
+                    share.times(layout.peakFactor(node, name)).plusBytes(dead.cautiousBytes())));
           }
         });
   }

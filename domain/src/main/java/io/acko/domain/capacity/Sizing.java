@@ -88,7 +88,7 @@ public final class Sizing {
   private static List<Usage> usages(Map<String, NodeStorage> storage, Map<String, Load> loads) {
     NodeCapacity node =
         new NodeCapacity(
-            "", new Reading.Unknown<>("not started"), storage, UNLIMITED, /* starts= */ false);
+            "", new Reading.Unknown<>("not started"), storage, UNLIMITED, NodeCapacity.Start.NONE);
     return new NodeForecast(node, loads).usages();
   }
 }

@@ -69,7 +69,7 @@ public final class TighterLimits {
             new Reading.Unknown<>("not reported"),
             Map.of(name, NodeStorage.empty(limits)),
             memory,
-            /* starts= */ true);
+            NodeCapacity.Start.SAME_ID);
     int replicas = Math.min(ReplicationFactors.factorOf(namespace), pods);
     return new NodeForecast(node, Map.of(name, record.times(replicas))).usages();
   }

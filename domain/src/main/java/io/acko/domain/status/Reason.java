@@ -137,7 +137,7 @@ public enum Reason implements ApiEnum {
   ISOLATED_NODE_HAS_DATA(
       "IsolatedNodeHasData",
       Category.BLOCKED,
-      "the Aerospike node to restart is isolated and may hold the only replica of some data",
+      "the Aerospike node to restart is isolated or does not respond, and may hold the only replica of some data",
       "repair the network or DNS so that it rejoins, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
   LOST_SERVER_STILL_RUNNING(
       "LostServerStillRunning",

@@ -70,6 +70,29 @@ class ForecastTest {
     };
   }
 
+  @ParameterizedTest
+  @CsvSource({"1.3, A1, false", "1.3, B2, true", "1.45, B2, false"})
+  void nodeWithANewIdHoldsItsOldPartitionsToo(double limit, String id, boolean evicts) {
+    NodeCapacity last =
+        node("c", Limit.EVICT_USED, limit)
+            .withStorage(
+                NAME,
+                one ->
+                    new NodeStorage(
+                        one.limits(),
+                        new OccupiedBlocks(DATA * 2 / 3, GIB),
+                        DeadRecords.NONE,
+                        DeadRecords.NONE))
+            .startingAs(new Reading.Known<>("A1"))
+            .restarted(List.of());
+
+    Assessment start =
+        cluster(Limit.EVICT_USED, limit)
+            .starting(LAST, _ -> last.startingAs(new Reading.Known<>(id)));
+
+    assertThat(start.breaches().stream().anyMatch(Usage::evicts)).isEqualTo(evicts);
+  }
+
   @Test
   void advisesTheSmallestChangesThatAreEnough() {
     Assessment away = assess(Limit.USED, 1.3, Kind.RESTART_OR_DRAIN);
@@ -303,7 +326,7 @@ class ForecastTest {
         new Reading.Known<>(pod),
         Map.of(NAME, new NodeStorage(limits, OccupiedBlocks.NONE, dead(DATA / 3), dead(DATA / 3))),
         memory,
-        false);
+        NodeCapacity.Start.NONE);
   }
 
   private static DeadRecords dead(double bytes) {

@@ -56,13 +56,15 @@ class OccupiedBlocksTest {
             new Reading.Known<>("a"),
             Map.of("test", storage),
             new NodeMemory(0, 0, 0),
-            starts);
+            starts ? NodeCapacity.Start.SAME_ID : NodeCapacity.Start.NONE);
+
+    NodeCapacity other = node.copyAs("b").withStorage("test", _ -> storage).restarted(List.of());
 
     List<Usage> usages =
         new NodeForecast(
                 node,
                 Map.of("test", Load.of(40L << 20, 40 * GIB)),
-                _ -> new DeadRecords(10.0 * GIB, 10.0 * GIB))
+                new Layout(List.of(node, other), Map.of("test", 2)))
             .usages();
 
     assertThat(usages).extracting(Usage::limit).containsExactly(Limit.FREE_BLOCKS);

@@ -175,6 +175,10 @@ class SoleBlockerTest {
         .set("namespace/test/master_objects", "13");
 
     assertBlockedOnlyBy(SafetyCheck.ISOLATED_NODE_EMPTY, cluster, REPAIR);
+
+    cluster.pod(TARGET).server(ServerContainerState.RUNNING).timingOut();
+
+    assertBlockedOnlyBy(SafetyCheck.ISOLATED_NODE_EMPTY, cluster, REPAIR);
   }
 
   @Test

@@ -1,5 +1,10 @@
 package io.acko.domain.aerospike.config;
 
+import io.acko.domain.failure.Reading;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import java.util.List;
+
 /**
  * The stable Aerospike node id of a pod, derived from its rack and ordinal.
  *
@@ -14,6 +19,20 @@ public record AerospikeNodeId(int rack, int ordinal) {
 
   /** The {@code printf} format of the id, for rack and ordinal. */
   public static final String FORMAT = "AC%08X%04X";
+
+  /**
+   * Returns the ID with which a pod starts; unknown if the configuration lets the server derive it.
+   */
+  public static Reading<String> assigned(ClusterSpec spec, Rack rack, int ordinal) {
+    if (ServerConfig.of(spec, rack).derivesNodeId()) {
+      return new Reading.Unknown<>("derived from node-id-interface");
+    }
+    List<String> paired = PairedNodeIds.of(spec, rack);
+    return new Reading.Known<>(
+        ordinal < paired.size()
+            ? paired.get(ordinal)
+            : new AerospikeNodeId(rack.id(), ordinal).text());
+  }
 
   /** Returns the id as the server prints it. */
   public String text() {

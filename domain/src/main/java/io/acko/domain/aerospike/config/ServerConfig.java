@@ -92,6 +92,11 @@ public record ServerConfig(Optional<JsonObject> document) {
     return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());
   }
 
+  /** Returns whether the server derives its node ID from the MAC address of a network interface. */
+  boolean derivesNodeId() {
+    return document.filter(config -> config.map("service").has("node-id-interface")).isPresent();
+  }
+
   /** Returns the names of the configured namespaces. */
   public List<String> namespaceNames() {
     return document

@@ -4,6 +4,8 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -242,23 +244,50 @@ public final class NodeLossChecks {
         .orElse(Instant.MAX);
   }
 
-  /** Records that clients wrote to such a node, as in a network partition, exist nowhere else. */
+  /**
+   * Clients can write to a server that runs apart from the cluster, as in a network partition.
+   * Those records exist nowhere else, and a restart loses them unless they are stored on a PVC.
+   */
   static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
     ObservedCluster observed = context.observed();
     List<String> failures = new ArrayList<>();
     for (String pod : context.targets()) {
-      if (context.facts(pod).membership() != PodFacts.Membership.ISOLATED) {
+      Optional<String> separation = separation(context, pod);
+      if (separation.isEmpty()) {
         continue;
       }
       for (String name : NonPersistentNamespaces.namespaces(context.spec(), observed.names())) {
         if (!context.dataLossOverride().covers(name) && !isEmpty(observed, pod, name)) {
           failures.add(
-              "%s formed a separate cluster and may hold records of namespace %s that no other node has; restore its connection to the other pods or, %s"
-                  .formatted(pod, name, context.dataLossOverride().hint(List.of(name))));
+              "%s %s and may hold records of namespace %s that no other node has; restore its connection to the other pods or, %s"
+                  .formatted(
+                      pod, separation.get(), name, context.dataLossOverride().hint(List.of(name))));
         }
       }
     }
     return failures;
+  }
+
+  /**
+   * Returns why the server may serve clients on its own. A server that refuses the connection, as
+   * it does while it loads its records, serves no client. A timeout does not prove that.
+   */
+  private static Optional<String> separation(SafetyContext context, String pod) {
+    if (context.facts(pod).membership() == PodFacts.Membership.ISOLATED) {
+      return Optional.of("formed a separate cluster");
+    }
+    boolean isCountedByOthers =
+        !context.nodes().isEmpty()
+            && context.nodes().stream()
+                .allMatch(node -> node.membership().size().is(context.members().size() + 1));
+    if (isCountedByOthers || context.pod(pod).filter(ObservedPod::isServerStarted).isEmpty()) {
+      return Optional.empty();
+    }
+    // Every started server that has an address is queried together with the others.
+    return Optional.ofNullable(context.observed().aerospike().nodes().get(pod))
+        .flatMap(Reading::unknownReason)
+        .filter(why -> !why.equals(AerospikeEndpoint.CONNECTION_REFUSED))
+        .map(why -> "is running, does not respond (" + why + ")");
   }
 
   private static boolean isEmpty(ObservedCluster observed, String pod, String name) {

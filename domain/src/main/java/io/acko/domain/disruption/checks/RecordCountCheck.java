@@ -5,6 +5,8 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.PossibleDataLoss;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +29,20 @@ public final class RecordCountCheck {
 
   private static final long TOLERATED_COUNT = 10;
 
+  /** Another replica of the operator, with another clock, may have observed the loss. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
   private RecordCountCheck() {}
 
   /**
    * Returns a message if too many records are missing. Namespaces with a data loss override are
    * skipped.
+   *
+   * @param before the record count of each namespace
+   * @param countedAt when those records were counted
    */
-  public static Optional<String> missing(SortedMap<String, Long> before, SafetyContext context) {
+  public static Optional<String> missing(
+      SortedMap<String, Long> before, Instant countedAt, SafetyContext context) {
     SortedMap<String, Long> after = NamespaceFacts.recordCounts(context);
     DataLossOverride override = context.dataLossOverride();
     List<String> missing = new ArrayList<>();
@@ -43,7 +52,7 @@ public final class RecordCountCheck {
       if (isSignificant(had - has, had)
           && !override.covers(namespace.getKey())
           && (!removesRecords(context, namespace.getKey())
-              || mayHaveLostAllReplicas(context, namespace.getKey()))) {
+              || mayHaveLostAllReplicas(context, namespace.getKey(), countedAt))) {
         missing.add(
             "namespace " + namespace.getKey() + " had " + had + " records and now has " + has);
       }
@@ -62,8 +71,12 @@ public final class RecordCountCheck {
         .anyMatch(Boolean::booleanValue);
   }
 
-  /** An ignored pod may hold the only replica that the removed pod did not have. */
-  private static boolean mayHaveLostAllReplicas(SafetyContext context, String name) {
+  /**
+   * An ignored pod may hold the only replica that the removed pod did not have. The status reports
+   * a loss for a day, but a loss from before the count cannot explain a lower count.
+   */
+  private static boolean mayHaveLostAllReplicas(
+      SafetyContext context, String name, Instant countedAt) {
     return !context.ignored().isEmpty()
         || context
             .operatorState()
@@ -71,7 +84,8 @@ public final class RecordCountCheck {
             .filter(
                 loss ->
                     loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST
-                        && loss.namespaces().contains(name))
+                        && loss.namespaces().contains(name)
+                        && loss.time().isAfter(countedAt.minus(CLOCK_TOLERANCE)))
             .isPresent()
         || NamespaceFacts.values(
                 context, name, one -> new Reading.Known<>(one.partitions().fresh().is(0L)))

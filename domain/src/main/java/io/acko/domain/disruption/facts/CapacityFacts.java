@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
@@ -70,7 +71,8 @@ public final class CapacityFacts {
     emptied.addAll(refilled(pods));
     return List.of(
         cluster.whileAway(pods),
-        cluster.starting(pods, node -> asSpecified(node).restarted(emptied)));
+        cluster.starting(
+            pods, node -> withIdOf(context.spec(), asSpecified(node).restarted(emptied))));
   }
 
   /** Returns the namespaces that a restart of the pods is expected to refill. */
@@ -85,7 +87,13 @@ public final class CapacityFacts {
     boolean refused =
         context.observed().status().problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
     ClusterCapacity judged = refused ? cluster.grownBy(HYSTERESIS) : cluster;
-    Assessment withRecords = judged.starting(pods, node -> node.restarted(List.of()));
+    // The StatefulSets create an evicted pod from the last accepted spec.
+    ClusterSpec accepted =
+        context.observed().resource().isSpecAccepted()
+            ? context.spec()
+            : context.observed().withLastValidSpec().spec();
+    Assessment withRecords =
+        judged.starting(pods, node -> withIdOf(accepted, node.restarted(List.of())));
     // Every reconcile asks this for each pod, and finding the emptied storage parses the spec.
     if (withRecords.breaches().isEmpty()) {
       return List.of(judged.whileAway(pods), withRecords);
@@ -93,7 +101,25 @@ public final class CapacityFacts {
 
     Set<String> emptied =
         NonPersistentNamespaces.namespaces(context.spec(), context.observed().names());
-    return List.of(judged.whileAway(pods), judged.starting(pods, node -> node.restarted(emptied)));
+    return List.of(
+        judged.whileAway(pods),
+        judged.starting(pods, node -> withIdOf(accepted, node.restarted(emptied))));
+  }
+
+  /** Gives a starting node the ID that the spec assigns to its pod. */
+  private NodeCapacity withIdOf(ClusterSpec spec, NodeCapacity starting) {
+    return context
+        .topology()
+        .forPod(starting.pod())
+        .flatMap(
+            set ->
+                spec.rack(set.id())
+                    .map(
+                        rack ->
+                            AerospikeNodeId.assigned(
+                                spec, rack, set.pods().indexOf(starting.pod()))))
+        .map(starting::startingAs)
+        .orElse(starting);
   }
 
   /**

@@ -78,7 +78,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   /** Removing a pod that was not ready cannot change the record counts. */
   private static Optional<String> missing(ReconcileContext context, Disruption scaleDown) {
     return scaleDown.wasReady()
-        ? RecordCountCheck.missing(removal(scaleDown).recordCounts(), context.safety())
+        ? RecordCountCheck.missing(
+            removal(scaleDown).recordCounts(), scaleDown.startTime(), context.safety())
         : Optional.empty();
   }
 
