@@ -281,6 +281,14 @@ class NetworkEndToEndTest {
   @Test
   void networkPolicyOfEachTypeFollowsSpec(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane)) {
+      rig.applyText(yaml(2, "networkPolicyConfig: {enabled: true, type: cilium}"));
+      rig.awaitStatus(
+          NAME,
+          "a wait for the policy",
+          r -> r.condition(NAME, "DisruptionBlocked").equals("True/NetworkPolicyMissing"));
+      IdleAssertions.assertNoWrites(rig);
+      assertThat(rig.podNames()).isEmpty();
+
       reach(rig, yaml(2, "networkPolicyConfig: {enabled: true}"));
       NetworkPolicy policy = Objects.requireNonNull(policy(rig));
       assertThat(policy.getSpec().getIngress()).hasSize(3);

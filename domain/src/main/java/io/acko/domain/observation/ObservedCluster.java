@@ -291,4 +291,9 @@ public record ObservedCluster(
                     .ifPresent(name -> volumes.put(pvc.ref().name(), name)));
     return volumes;
   }
+
+  /** Returns the kind of the requested network policy, if the API server does not serve it. */
+  public Optional<ObjectKind> unservedNetworkPolicy() {
+    return spec().networking().policyKind().filter(kubernetes.unserved()::contains);
+  }
 }

@@ -236,4 +236,9 @@ public record ReconcileContext(
     return operatorState().disruption().lastStable().isPresent()
         || resource().status().appliedSpec().isPresent();
   }
+
+  /** Returns whether the cluster has no pod, and is not known to have had members. */
+  public boolean isBeforeFirstPod() {
+    return observed().pods().isEmpty() && operatorState().disruption().lastStable().isEmpty();
+  }
 }

@@ -24,7 +24,10 @@ enum Dependency {
   FENCE,
   /** The ConfigMap of a rack. */
   CONFIG_MAP,
-  /** The creation, but not an update, of the headless Service or the network policy. */
+  /**
+   * The creation of the headless Service or the network policy. An update counts only before the
+   * first pod, because it must not hold up a running cluster.
+   */
   NETWORK_CREATION,
   /** The existence, type and ports of a per-pod Service, whose address a new pod waits for. */
   POD_SERVICE,
@@ -45,7 +48,7 @@ enum Dependency {
       case CONFIG_MAP -> target.kind() == ObjectKind.CONFIG_MAP;
       case NETWORK_CREATION ->
           step instanceof WriteStep.Apply apply
-              && apply.expected().isEmpty()
+              && (apply.expected().isEmpty() || context.isBeforeFirstPod())
               && (target.equals(context.names().headlessService())
                   || target.kind() == ObjectKind.NETWORK_POLICY
                   || target.kind() == ObjectKind.CILIUM_NETWORK_POLICY);

@@ -139,6 +139,11 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "the Aerospike node to restart is isolated or does not respond, and may hold the only replica of some data",
       "repair the network or DNS so that it rejoins, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+  NETWORK_POLICY_MISSING(
+      "NetworkPolicyMissing",
+      Category.BLOCKED,
+      "a new cluster creates no pod without the network policy that its spec requests, because the database has no authentication",
+      "install Cilium and let the operator list its policies, or set spec.networkPolicyConfig.type to kubernetes"),
   LOST_SERVER_STILL_RUNNING(
       "LostServerStillRunning",
       Category.BLOCKED,

@@ -6,6 +6,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,9 @@ import java.util.Optional;
  * <p>Community Edition has no authentication: any server that reaches the heartbeat port joins the
  * cluster and receives data. Any client can delete all data. A policy of the other kind is deleted
  * only once the desired one exists.
+ *
+ * <p>If the requested policy cannot be written, a new cluster creates no pod. A cluster that has
+ * pods keeps running and is still updated and repaired, and its status reports the missing policy.
  */
 public final class NetworkIsolationPolicy implements ReconcilePolicy {
   private static final List<ObjectKind> KINDS =
@@ -22,6 +26,14 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    Optional<ObjectKind> unserved = context.observed().unservedNetworkPolicy();
+    if (unserved.isPresent() && context.isBeforeFirstPod()) {
+      return PolicyResult.waitFor(
+          Reason.NETWORK_POLICY_MISSING,
+          "No pod is created until the requested "
+              + unserved.get().kind()
+              + " exists. Its CRD is not installed, or the operator may not list it");
+    }
     return PolicyResult.of(steps(context));
   }
 
@@ -30,7 +42,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
     if (desiredKind.isEmpty()) {
       return delete(context, KINDS, "spec.networkPolicyConfig is disabled");
     }
-    if (context.observed().kubernetes().unserved().contains(desiredKind.get())) {
+    if (context.observed().unservedNetworkPolicy().isPresent()) {
       return List.of(); // The CRD is missing. A policy of the other kind is better than none.
     }
     List<WriteStep> steps =

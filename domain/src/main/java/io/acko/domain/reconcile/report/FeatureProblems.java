@@ -34,14 +34,16 @@ final class FeatureProblems {
     ObservedCluster observed = input.inEffect();
     List<Problem> all = new ArrayList<>(monitoring(input));
     observed
-        .spec()
-        .networking()
-        .policyKind()
-        .filter(observed.kubernetes().unserved()::contains)
+        .unservedNetworkPolicy()
         .ifPresent(
             kind ->
                 all.add(
-                    missingCrd(kind)
+                    new Problem(
+                            Reason.CRD_NOT_INSTALLED,
+                            kind.kind(),
+                            "The requested "
+                                + kind.kind()
+                                + " cannot be applied, because its CRD is not installed or the operator may not list it")
                         .withAction(
                             "install the CRD and let the operator list it, or set spec.networkPolicyConfig.type to kubernetes")));
     observed.pods().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedCluster;
@@ -15,6 +16,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -154,6 +156,27 @@ class NetworkIsolationPolicyTest {
             .withUnserved(Set.of(ObjectKind.CILIUM_NETWORK_POLICY));
 
     assertThat(steps(view)).isEmpty();
+  }
+
+  @Test
+  void newClusterWaitsForTheCrd() {
+    ObservedCluster view = view(CILIUM).withUnserved(Set.of(ObjectKind.CILIUM_NETWORK_POLICY));
+
+    assertThat(new NetworkIsolationPolicy().evaluate(new ReconcileContext(view, Clusters.NOON)))
+        .isInstanceOfSatisfying(
+            PolicyResult.Wait.class,
+            wait -> assertThat(wait.reason().reason()).isEqualTo(Reason.NETWORK_POLICY_MISSING));
+  }
+
+  @Test
+  void runningClusterDoesNotWaitForTheCrd() {
+    TestCluster cluster =
+        TestCluster.stable(3).withSpec(spec(CILIUM)).unserved(ObjectKind.CILIUM_NETWORK_POLICY);
+
+    assertThat(
+            new NetworkIsolationPolicy()
+                .evaluate(new ReconcileContext(cluster.observed(), cluster.now())))
+        .isEqualTo(new PolicyResult.InSync());
   }
 
   @Test
