@@ -151,7 +151,7 @@ class DisruptionGuardPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  @Tag("full")
+  @Tag("nightly")
   void noSecondBadValueUnblocks(Case one) {
     List<Degradation> all = relevant(one);
     for (int i = 0; i < all.size(); i++) {

@@ -53,7 +53,7 @@ class RealAdapterSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  @Tag("full")
+  @Tag("nightly")
   void losesNoAcknowledgedWrite(long seed) {
     SimulationResult wire =
         Simulation.run(Scenario.durability(seed).with(RealAdapterSimulationTest::roughly));

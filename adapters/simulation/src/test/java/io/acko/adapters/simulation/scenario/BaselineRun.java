@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /** A fault-free run that runs with faults are compared with. */
 record BaselineRun(SimulationResult outcome) {
   /** Coprime with the three faults per write, so that a sample has each of them. */
-  private static final int SAMPLE_STEP = 5;
+  private static final int SAMPLE_STEP = 13;
 
   /** Returns the runs of a sweep for the full tier. The nightly tier runs all. */
   static List<Scenario> sample(List<Scenario> all) {

@@ -225,7 +225,7 @@ class RefillScenarioTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("nightly")
   void survivesOperatorCrashAtEveryWrite() {
     long writes = new Run(cluster).crashingAt(0, CrashPoint.NOT_NOW).apply(OPERATION).writes;
     assertThat(writes).isGreaterThan(10);

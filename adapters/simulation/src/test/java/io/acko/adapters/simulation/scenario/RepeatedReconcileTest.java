@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>A reconcile that records an intent or starts a disruption lets the next one act, so a few such
  * reconciles count as the first.
  */
-@Tag("full")
+@Tag("nightly")
 class RepeatedReconcileTest {
   private static final Duration FIRST = Duration.ofMillis(100);
   private static final Duration APART = Duration.ofMillis(7_001);

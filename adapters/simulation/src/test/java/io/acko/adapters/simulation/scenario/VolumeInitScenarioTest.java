@@ -143,7 +143,7 @@ class VolumeInitScenarioTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("nightly")
   void survivesCrashAtEveryWrite() {
     long writes = new Run().crashingAt(0, CrashPoint.NOT_NOW).verify("no crash").writes;
     assertThat(writes).isGreaterThan(20);
