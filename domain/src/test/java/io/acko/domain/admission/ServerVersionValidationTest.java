@@ -47,10 +47,30 @@ class ServerVersionValidationTest {
       ce-8.2.0.2 | service: {smd-compression-mode: zstd}         | config-enterprise-parameter
       ce-8.2.1.0 | service: {new-threads: 4}                     | config-unknown-name
       ce-8.2.2.0 | service: {new-threads: 4}                     |
-      8.2        | service: {new-threads: 4}                     | config-unknown-name
+      8.2        | service: {new-threads: 4}                     |
+      ce-8.1     | service: {new-threads: 4}                     |
+      8.1.2      | service: {new-threads: 4}                     |
+      8.1.1      | service: {new-threads: 4}                     | config-unknown-name
+      ce-8.1.2.0_1 | service: {new-threads: 4}                     | config-unknown-name
+      ce-8.1.2.1_1 | service: {new-threads: 4}                     |
+      ce-8.0.0.15 | service: {new-threads: 4}                     | config-unknown-name
+      ce-8.0.0.16 | service: {new-threads: 4}                     |
+      ce-8.2.0.2 | service: {new-threads: 4}                     |
+      ce-8.0.0.16 | mod-lua: {allow-unsafe-lua: false}            | config-not-yet-known
+      ce-8.0.0.17 | mod-lua: {allow-unsafe-lua: false}            |
+      ce-8.1.2.1 | mod-lua: {allow-unsafe-lua: false}            | config-not-yet-known
+      ce-8.1.2.2 | mod-lua: {allow-unsafe-lua: false}            |
+      3f9c2ab    | mod-lua: {allow-unsafe-lua: false}            |
+      ce-8.1.2.5 | service: {info-threads: 512}                  | config-value-invalid
+      ce-8.1.2.5 | service: {transaction-queues: 4}              | config-obsolete-name
+      ce-8.1.2.5 | xdr: {}                                       | config-enterprise-section
+      ce-8.1.2.5 | tls: {}                                       | config-unknown-name
+      ce-8.1.2.5 | network: {service: {acess-address: a}}        | config-unknown-name
+      ce-8.1.2.5 | network: {service: {host: MY_POD_NAME}}       | config-unknown-name
       3f9c2ab    | service: {new-threads: 4}                     | config-unknown-name
       v1.4.2     | service: {info-threads: 4}                    |
       ce-9.0.0.0 | xdr: {}                                       | config-enterprise-section
+      ce-9.0.0.0 | service: {transaction-queues: 4}              | config-obsolete-name
       ce-9.0.0.0 | network: {service: {port: none}}              | config-value-invalid
       ce-9.0.0.0 | service: {min-cluster-size: two}              | config-value-invalid
       ce-9.0.0.0 | service: {new-threads: "4 } xdr {"}           | config-value-breaks-line
@@ -69,7 +89,6 @@ class ServerVersionValidationTest {
       service: {new-threads: 4}                | new-threads 4
       service: {new-peer: [a 1, b 2]}          | new-peer a 1 new-peer b 2
       service: {info-threads: 512}             | info-threads 512
-      service: {transaction-queues: 4}         | transaction-queues 4
       vectors: {size: 4, index a: {kind: ivf}} | vectors { index a { kind ivf } size 4 }
       """)
   void newerServerGetsUnknownSettingsThroughARestart(String config, String rendered) {
@@ -84,6 +103,55 @@ class ServerVersionValidationTest {
     assertThat(changed.render(NAMES, spec, List.of())).containsIgnoringWhitespaces(rendered);
     assertThat(ServerConfig.of(spec(""), Rack.IMPLICIT).changeTo(changed, NAMES, spec).impact())
         .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      service: {proto-fd-mx: 4}  | proto-fd-mx 4      | did you mean proto-fd-max?
+      service: {default-ttl: 4}  | default-ttl 4      | move it to namespaces
+      sandbox: {depth: 4}        | sandbox { depth 4 } | remove it
+      sandbox: {}                | sandbox { }        | remove it
+      """)
+  void patchReleaseGetsUnknownSettingsThroughARestart(String config, String rendered, String fix) {
+    AdmissionRequest request = request("ce-8.1.2.5", config);
+    ClusterSpec before = ClusterSpec.read(request("ce-8.1.2.5", "").after().map("spec"));
+    ClusterSpec spec = ClusterSpec.read(request.after().map("spec"));
+    ServerConfig changed = ServerConfig.of(spec, Rack.IMPLICIT);
+
+    assertThat(errors(request)).isEmpty();
+    assertThat(SpecValidator.validate(request).warnings())
+        .allMatch(one -> one.rule().equals("config-left-to-server"))
+        .anyMatch(one -> one.message().contains("8.1.2.0") && one.fix().contains(fix));
+    assertThat(changed.render(NAMES, spec, List.of())).containsIgnoringWhitespaces(rendered);
+    assertThat(ServerConfig.of(before, Rack.IMPLICIT).changeTo(changed, NAMES, spec).impact())
+        .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @Test
+  void everyValueOfARepeatedUnknownSettingIsCompared() {
+    ClusterSpec after = spec("service: {new-host: [b, c]}");
+    ServerConfig before = ServerConfig.of(spec("service: {new-host: [a, c]}"), Rack.IMPLICIT);
+
+    assertThat(before.changeTo(ServerConfig.of(after, Rack.IMPLICIT), NAMES, after).impact())
+        .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"all, DYNAMIC", "quorum, RESTART"})
+  void unknownChoiceOfADynamicParameterNeedsARestart(String choice, ChangeImpact impact) {
+    String config = "namespaces: [{name: a, $MEM, write-commit-level-override: ";
+    AdmissionRequest request = request("ce-8.1.2.5", config + choice + "}]");
+    ClusterSpec before =
+        ClusterSpec.read(request("ce-8.1.2.5", config + "master}]").after().map("spec"));
+    ClusterSpec after = ClusterSpec.read(request.after().map("spec"));
+    ServerConfig changed = ServerConfig.of(after, Rack.IMPLICIT);
+
+    assertThat(errors(request)).isEmpty();
+    assertThat(ServerConfig.of(before, Rack.IMPLICIT).changeTo(changed, NAMES, after).impact())
+        .isEqualTo(impact);
   }
 
   @Test

@@ -74,7 +74,7 @@ final class DowngradeRules {
     String then = before.cluster().image();
     String now = after.cluster().image();
     return ServerVersion.inImage(then).stream()
-        .filter(old -> ServerVersion.ofImage(now).compareTo(old) < 0)
+        .filter(old -> ServerVersion.ofImage(now).withoutBuild().compareTo(old) < 0)
         .filter(_ -> notAllowed(before, after).isEmpty())
         .map(_ -> RuleMatch.of(IMAGE, JsonValue.of(now), then));
   }

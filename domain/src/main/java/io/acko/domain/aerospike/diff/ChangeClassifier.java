@@ -50,7 +50,7 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
       return change(key, ChangeImpact.RESTART, "the parameter is static");
     }
     // set-config accepts some values that fail at startup, so the preflight must test this one.
-    if (table.isOutdated()
+    if (table.mayLackValuesOf(parameter)
         && after
             .value(key)
             .flatMap(value -> parameter.type().validate(List.of(value)))

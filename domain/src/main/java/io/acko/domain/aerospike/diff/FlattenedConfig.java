@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * A configuration as a map from parameter to canonical values.
  *
- * @param values all values of a repeatable parameter, or the last value of any other
+ * @param values all values of a repeatable or unknown parameter, or the last value of any other
  */
 record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> sections) {
 
@@ -46,6 +46,10 @@ record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> 
   private void open(SectionPath sectionPath, ConfBlock block, ParameterTable table) {
     SectionPath inner = sectionPath.inside(block, table);
     sections.add(inner);
+    // The server may reject an unknown section even if it is empty, so it counts as a value.
+    if (block.items().isEmpty() && table.section(sectionPath.context(), block.name()).isEmpty()) {
+      put(new ParameterKey(sectionPath, block.name()), Optional.empty(), block.label());
+    }
     add(inner, block.items(), table);
   }
 
@@ -53,7 +57,7 @@ record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> 
     String value =
         String.join(
             " ", parameter.map(known -> known.type().canonical(words)).orElse(List.copyOf(words)));
-    boolean all = parameter.filter(ConfigParameter::isRepeatable).isPresent();
+    boolean all = parameter.map(ConfigParameter::isRepeatable).orElse(true);
     List<String> merged = new ArrayList<>();
     if (all) {
       merged.addAll(values.getOrDefault(key, List.of()));

@@ -3,7 +3,6 @@ package io.acko.domain.aerospike.parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The parameters, sections and removed names of {@code aerospike.conf} for one server version.
@@ -24,21 +23,25 @@ import java.util.function.BinaryOperator;
 public final class ParameterTable {
   private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
   private static final ServerVersion NEWEST_KNOWN =
-      KNOWN.lastEntry().getValue().parameters.values().stream()
-          .flatMap(parameter -> parameter.since().stream())
-          .reduce(KNOWN.lastKey(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+      KNOWN.lastEntry().getValue().sources.getLast().withoutBuild();
 
   private final ServerVersion version;
+
+  /** The releases from which the rows were taken, oldest first. */
+  private final List<ServerVersion> sources;
+
   private final SequencedMap<String, ConfigParameter> parameters;
   private final SequencedMap<String, ConfigSectionDefinition> sections;
   private final SequencedMap<String, RemovedParameter> obsolete;
 
   private ParameterTable(
       ServerVersion version,
+      List<ServerVersion> sources,
       SequencedMap<String, ConfigParameter> parameters,
       SequencedMap<String, ConfigSectionDefinition> sections,
       SequencedMap<String, RemovedParameter> obsolete) {
     this.version = version;
+    this.sources = sources;
     this.parameters = parameters;
     this.sections = sections;
     this.obsolete = obsolete;
@@ -50,7 +53,7 @@ public final class ParameterTable {
     for (ParameterTable table : KNOWN.values()) {
       best = table.version.compareTo(version) <= 0 ? table : best;
     }
-    return new ParameterTable(version, best.parameters, best.sections, best.obsolete);
+    return new ParameterTable(version, best.sources, best.parameters, best.sections, best.obsolete);
   }
 
   /** Returns the first server version of each table, oldest first. */
@@ -58,14 +61,54 @@ public final class ParameterTable {
     return List.copyOf(KNOWN.keySet());
   }
 
-  /** Returns the newest server version that a table or one of its rows names. */
+  /** Returns the newest release from which a table was taken, without its fourth number. */
   public static ServerVersion newestKnown() {
     return NEWEST_KNOWN;
   }
 
-  /** Returns whether the server is newer than every table, so that it may accept more than this. */
+  /**
+   * Returns whether the server is newer than every table by more than a patch release. Even the
+   * ranges and defaults of known parameters may differ then.
+   */
   public boolean isOutdated() {
-    return version.isCertainlyNewerThan(NEWEST_KNOWN);
+    return version.earliest().compareTo(NEWEST_KNOWN) > 0;
+  }
+
+  /**
+   * Returns whether the server is newer than the source of this table, if only by a patch release.
+   *
+   * <p>A short tag such as 8.1 follows the newest patch release, so it counts as newer. An image
+   * without a version does not, because it may be of any age.
+   */
+  public boolean mayLackSettings() {
+    return !version.equals(ServerVersion.NEWEST) && version.compareTo(source()) > 0;
+  }
+
+  /** Returns the source from the server's own series of patch releases, or else the newest one. */
+  public ServerVersion source() {
+    return sources.stream()
+        .filter(source -> source.withoutBuild().equals(version.withoutBuild()))
+        .findFirst()
+        .orElse(sources.getLast());
+  }
+
+  /** Returns whether the server may accept a value for the parameter that this table rejects. */
+  public boolean mayLackValuesOf(ConfigParameter parameter) {
+    return isOutdated() || (mayLackSettings() && parameter.type() instanceof EnumValueType);
+  }
+
+  /** Returns whether the table has the name, but in no section for Community Edition. */
+  public boolean isEnterpriseName(String name) {
+    List<Boolean> enterpriseOnly =
+        Stream.concat(
+                parameters.values().stream()
+                    .filter(one -> one.name().equals(name))
+                    .map(ConfigParameter::isEnterpriseOnly),
+                sections.values().stream()
+                    .filter(one -> one.name().equals(name))
+                    .map(ConfigSectionDefinition::isEnterpriseOnly))
+            .toList();
+    return !enterpriseOnly.isEmpty() && !enterpriseOnly.contains(false);
   }
 
   private static SortedMap<ServerVersion, ParameterTable> known() {
@@ -78,7 +121,11 @@ public final class ParameterTable {
   static ParameterTable parse(ServerVersion version, Map<String, String> rows) {
     ParameterTable table =
         new ParameterTable(
-            version, new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+            version,
+            ParameterTableLoader.sources(version),
+            new LinkedHashMap<>(),
+            new LinkedHashMap<>(),
+            new LinkedHashMap<>());
     new TreeMap<>(rows).forEach((key, text) -> table.add(key, ParameterRowParser.parse(key, text)));
     return table;
   }
@@ -140,7 +187,7 @@ public final class ParameterTable {
 
   /** Returns whether this server version is at least {@code since}. */
   public boolean supports(Optional<ServerVersion> since) {
-    return since.isEmpty() || since.get().compareTo(version) <= 0;
+    return since.isEmpty() || since.get().earliest().compareTo(version) <= 0;
   }
 
   /** Looks up a name in a context. The result for an unknown name contains suggestions. */

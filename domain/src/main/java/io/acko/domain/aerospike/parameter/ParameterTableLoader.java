@@ -1,10 +1,13 @@
 package io.acko.domain.aerospike.parameter;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.ResourceBundle;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Loads the parameter table files from the class path.
@@ -24,6 +27,15 @@ final class ParameterTableLoader {
     SortedMap<ServerVersion, Map<String, String>> all = new TreeMap<>();
     versions.forEach((version, name) -> all.put(start(version), complete(read(name), versions)));
     return all;
+  }
+
+  /** Returns the releases from which the table for a server was taken, oldest first. */
+  static List<ServerVersion> sources(ServerVersion server) {
+    NavigableMap<ServerVersion, String> byTable = new TreeMap<>();
+    read("sources").forEach((table, releases) -> byTable.put(start(table), releases));
+    return Stream.of(byTable.headMap(server, true).lastEntry().getValue().split(", "))
+        .map(release -> ServerVersion.parse(release).orElseThrow())
+        .toList();
   }
 
   private static Map<String, String> complete(Map<String, String> own, Map<String, String> all) {

@@ -5,10 +5,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An Aerospike server version. An omitted part compares as the newest. */
-public record ServerVersion(int major, int minor, int patch) implements Comparable<ServerVersion> {
+/**
+ * An Aerospike server version. An omitted part compares as the newest, as in an image tag.
+ *
+ * @param build the fourth number, which counts the patch releases of a release such as 8.1.2
+ */
+public record ServerVersion(int major, int minor, int patch, int build)
+    implements Comparable<ServerVersion> {
   private static final Pattern NUMBERS =
-      Pattern.compile("(\\d{1,6})(?:\\.(\\d{1,6}))?(?:\\.(\\d{1,6}))?.*");
+      Pattern.compile("(\\d{1,6})(?:\\.(\\d{1,6}))?(?:\\.(\\d{1,6}))?(?:\\.(\\d{1,6}))?.*");
   private static final Pattern EDITION = Pattern.compile("^(?:ce-|ee-|fe-|v)");
 
   private static final Pattern TAGGED = Pattern.compile("([^@]*):([^:/@]+)(?:@.*)?");
@@ -29,17 +34,25 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
   private static final Comparator<ServerVersion> ORDER =
       Comparator.comparingInt(ServerVersion::major)
           .thenComparingInt(ServerVersion::minor)
-          .thenComparingInt(ServerVersion::patch);
+          .thenComparingInt(ServerVersion::patch)
+          .thenComparingInt(ServerVersion::build);
 
   /** Newer than every real version. It is assumed for an image whose tag has no version. */
   public static final ServerVersion NEWEST =
-      new ServerVersion(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+      new ServerVersion(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  /** Creates the first build of a release, such as 8.1.2.0. */
+  public ServerVersion(int major, int minor, int patch) {
+    this(major, minor, patch, 0);
+  }
 
   /** Parses {@code 8.1.2.0}, {@code 8.1} or {@code ce-8.1.1.1}. */
   public static Optional<ServerVersion> parse(String text) {
     Matcher numbers = NUMBERS.matcher(EDITION.matcher(text).replaceFirst(""));
     return numbers.matches()
-        ? Optional.of(new ServerVersion(part(numbers, 1), part(numbers, 2), part(numbers, 3)))
+        ? Optional.of(
+            new ServerVersion(
+                part(numbers, 1), part(numbers, 2), part(numbers, 3), part(numbers, 4)))
         : Optional.empty();
   }
 
@@ -68,12 +81,17 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
   public Optional<ServerVersion> minorVersion() {
     return minor == Integer.MAX_VALUE
         ? Optional.empty()
-        : Optional.of(new ServerVersion(major, minor, Integer.MAX_VALUE));
+        : Optional.of(new ServerVersion(major, minor, Integer.MAX_VALUE, Integer.MAX_VALUE));
   }
 
-  /** Returns whether this version is newer than the other, whatever its omitted parts are. */
-  boolean isCertainlyNewerThan(ServerVersion other) {
-    return new ServerVersion(orZero(major), orZero(minor), orZero(patch)).compareTo(other) > 0;
+  /** Returns this version without its fourth number, such as 8.1.2. */
+  public ServerVersion withoutBuild() {
+    return new ServerVersion(major, minor, patch, Integer.MAX_VALUE);
+  }
+
+  /** Returns the oldest version that this one can stand for: 8.1.0.0 for 8.1. */
+  ServerVersion earliest() {
+    return new ServerVersion(orZero(major), orZero(minor), orZero(patch), orZero(build));
   }
 
   private static int orZero(int part) {
@@ -93,7 +111,7 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
   /** Returns the known parts, separated by dots. */
   public String text() {
     StringBuilder text = new StringBuilder();
-    for (int part : new int[] {major, minor, patch}) {
+    for (int part : new int[] {major, minor, patch, build}) {
       if (part != Integer.MAX_VALUE) {
         text.append(text.isEmpty() ? "" : ".").append(part);
       }

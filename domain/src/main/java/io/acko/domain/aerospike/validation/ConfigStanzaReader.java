@@ -82,16 +82,9 @@ final class ConfigStanzaReader {
       }
       case ParameterLookup.Block(ConfigSectionDefinition section) ->
           sections.read(location, path, section, label, value);
-      case ParameterLookup.Removed(var obsolete) when isLeftToServer(words, value) ->
-          unchecked(location, key, value, "it is obsolete (" + obsolete.hint() + ")");
-      case ParameterLookup.Unknown(var similar, _) when isLeftToServer(words, value) ->
-          unchecked(
-              location,
-              key,
-              value,
-              similar.isEmpty()
-                  ? "it is unknown"
-                  : "it is unknown (did you mean " + similar.getFirst() + "?)");
+      case ParameterLookup.Unknown(var similar, var elsewhere)
+          when isLeftToServer(location, words, value) ->
+          unchecked(location, key, value, unknown.fix(location, key, similar, elsewhere));
       case ParameterLookup.Removed(var obsolete) -> {
         findings.add(ConfigSyntaxRules.OBSOLETE_NAME.finding(path, key, obsolete.hint()));
         yield List.of();
@@ -103,19 +96,35 @@ final class ConfigStanzaReader {
     };
   }
 
-  /** A server that is newer than every table may know any well-formed name. */
-  private boolean isLeftToServer(List<String> words, JsonValue value) {
-    return table.isOutdated()
-        && NAME.matcher(words.getFirst()).matches()
-        && (words.size() == 1 || (words.size() == 2 && value instanceof JsonObject));
+  /** A server that is newer than the table's source may know a well-formed name that it lacks. */
+  private boolean isLeftToServer(ConfigLocation location, List<String> words, JsonValue value) {
+    String name = words.getFirst();
+    boolean wellFormed =
+        NAME.matcher(name).matches()
+            && (words.size() == 1 || (words.size() == 2 && value instanceof JsonObject));
+    // Such as storage-engine-memory. The diff would take its contents for those of the engine.
+    boolean isTableKey = table.section(location.context(), name).isPresent();
+    return table.mayLackSettings()
+        && wellFormed
+        && !isTableKey
+        && !table.isEnterpriseName(name)
+        && !isNetworkAddress(location, name, value);
+  }
+
+  /** The preflight pod omits seeds, addresses and their placeholders, so it cannot test them. */
+  private static boolean isNetworkAddress(ConfigLocation location, String name, JsonValue value) {
+    return location.path(name).startsWith("network.")
+        && (name.endsWith("address")
+            || name.endsWith("address-port")
+            || value.toString().contains("MY_"));
   }
 
   private List<? extends ConfigElement> unchecked(
-      ConfigLocation location, String key, JsonValue value, String reason) {
+      ConfigLocation location, String key, JsonValue value, String fix) {
     String path = location.path(key);
     List<String> words = ConfTokens.of(key);
     String name = words.getFirst();
-    entries.leaveToServer(path, name, reason);
+    entries.leaveToServer(path, name, "it is unknown", fix);
     if (value instanceof JsonObject map) {
       // No table has a context with a leading slash, so the contents are unknown too.
       return List.of(block(location, path, "/" + name, name, words.subList(1, words.size()), map));

@@ -58,8 +58,10 @@ enum ConfigSyntaxRules implements ConfigRule {
       Severity.WARNING,
       "config-left-to-server",
       "**",
-      "'{}' is passed to the newer server unchecked, but Aerospike {} rejects it: {}",
-      "check it in the configuration reference of the newer server"),
+      "'{}' is passed to the newer server unchecked, but Aerospike {} rejects it: {}. If the newer "
+          + "server does too, the preflight stops the change; in a new cluster or with the preflight "
+          + "off, pods fail to start",
+      "unless the newer server's configuration reference lists it: {}"),
   SECTION_TYPE("config-section-type", "**.type", "{}", "use {}"),
   NOT_A_LIST("config-no-list", "must be a list of {}", "use one list item with a name for each {}"),
   SECTION_NAME(

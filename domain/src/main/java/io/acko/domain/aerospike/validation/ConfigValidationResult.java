@@ -33,6 +33,9 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
           .map(ConfigRule::descriptor)
           .toList();
 
+  /** The ID of the warning about a setting that only a newer server may accept. */
+  public static final String LEFT_TO_SERVER = ConfigSyntaxRules.LEFT_TO_SERVER.descriptor().id();
+
   private static final List<ConfigRule> MISSING_SETTING =
       List.of(
           CrossFieldRules.NO_NAMESPACE,

@@ -130,8 +130,8 @@ final class ConfigValueReader {
     boolean renderable = !words.isEmpty() && words.size() <= ConfTokens.MAX_VALUES;
     boolean onlyForServer =
         parameter.flags().isEmpty() && !NOT_IN_PREFLIGHT.contains(parameter.name());
-    if (table.isOutdated() && renderable && onlyForServer) {
-      leaveToServer(path, parameter.name(), "the value " + fault);
+    if (table.mayLackValuesOf(parameter) && renderable && onlyForServer) {
+      leaveToServer(path, parameter.name(), "the value " + fault, parameter.type().fix(words));
     } else {
       findings.add(
           ConfigSyntaxRules.INVALID_VALUE.finding(
@@ -139,11 +139,10 @@ final class ConfigValueReader {
     }
   }
 
-  /** Warns about a name or value that only a server newer than every table may accept. */
-  void leaveToServer(String path, String name, String reason) {
+  /** Warns about a name or value that only a server newer than the table's source may accept. */
+  void leaveToServer(String path, String name, String reason, String fix) {
     findings.add(
-        ConfigSyntaxRules.LEFT_TO_SERVER.finding(
-            path, name, ParameterTable.newestKnown().text(), reason));
+        ConfigSyntaxRules.LEFT_TO_SERVER.finding(path, name, table.source().text(), reason, fix));
   }
 
   private static Optional<String> any(ConfigParameter parameter, List<String> words) {

@@ -23,19 +23,29 @@ final class UnknownParameterHints {
 
   void report(ConfigLocation location, String name, List<String> similar, List<String> elsewhere) {
     String key = ConfigValueReader.printable(name);
-    String fix = "remove it";
-    if (isLoggingContext(location, key)) {
-      fix = "use context: " + key + " <level>, such as context: any info";
-    } else if (!elsewhere.isEmpty()) {
-      fix = misplaced(location, elsewhere);
-    } else if (!similar.isEmpty()) {
-      fix = DID_YOU_MEAN + String.join(" or ", similar) + "?";
-    } else if (location.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
-      fix = "remove it, or move it out of aerospikeConfig if it is a field of the cluster spec";
-    }
     findings.add(
         ConfigSyntaxRules.UNKNOWN_NAME.finding(
-            location.path(key), key, location.description(), fix));
+            location.path(key),
+            key,
+            location.description(),
+            fix(location, key, similar, elsewhere)));
+  }
+
+  /** Returns the most likely correction of an unknown name. */
+  String fix(ConfigLocation location, String key, List<String> similar, List<String> elsewhere) {
+    if (isLoggingContext(location, key)) {
+      return "use context: " + key + " <level>, such as context: any info";
+    }
+    if (!elsewhere.isEmpty()) {
+      return misplaced(location, elsewhere);
+    }
+    if (!similar.isEmpty()) {
+      return DID_YOU_MEAN + String.join(" or ", similar) + "?";
+    }
+    if (location.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
+      return "remove it, or move it out of aerospikeConfig if it is a field of the cluster spec";
+    }
+    return "remove it";
   }
 
   /** Returns whether a finding reports a misspelled name. */

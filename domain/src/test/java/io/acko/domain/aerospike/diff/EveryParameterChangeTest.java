@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The impact of changing each parameter matches its row in the parameter table. */
 class EveryParameterChangeTest {
-  private static final ParameterTable TABLE = ParameterTable.of(ServerVersion.NEWEST);
+  private static final ParameterTable TABLE = ParameterTable.of(new ServerVersion(8, 1, 2, 2));
 
   static List<RawRow> community() {
     return RawRow.parameters().stream()

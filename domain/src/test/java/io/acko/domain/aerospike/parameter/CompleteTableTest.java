@@ -41,6 +41,7 @@ class CompleteTableTest {
     assertThat(
             RawRow.parameters().stream()
                 .filter(row -> !row.context().equals(NOT_IN_A_TABLE))
+                .filter(row -> !row.has("since 8.1.2.2")) // The reference is of 8.1.2.0.
                 .map(RawRow::toString))
         .containsExactlyInAnyOrderElementsOf(reference);
   }

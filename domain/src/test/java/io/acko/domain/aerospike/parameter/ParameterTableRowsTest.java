@@ -96,7 +96,8 @@ class ParameterTableRowsTest {
   void rowCountMatchesReference() {
     List<RawRow> rows = RawRow.parameters();
     // The reference combines console and file; the data file has a row for each.
-    assertThat(rows).hasSize(255 + 1);
+    // It also has allow-unsafe-lua, which is newer than the reference.
+    assertThat(rows).hasSize(255 + 1 + 1);
     assertThat(rows.stream().filter(row -> row.setConfig().matches("live|live-unchecked")))
         .hasSize(104);
     assertThat(rows.stream().filter(row -> row.setConfig().equals("live-with-backing"))).hasSize(1);

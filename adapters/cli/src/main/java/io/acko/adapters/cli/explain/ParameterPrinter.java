@@ -74,7 +74,7 @@ final class ParameterPrinter {
 
   private String versions(List<ServerVersion> versions) {
     List<String> texts =
-        versions.stream().map(version -> version.text().replaceFirst("\\.0$", "")).toList();
+        versions.stream().map(version -> version.major() + "." + version.minor()).toList();
     boolean newest = versions.contains(ParameterTable.versions().getLast());
     return String.join(", ", texts) + (newest ? " and later" : "");
   }

@@ -6,7 +6,9 @@ import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
@@ -64,9 +66,23 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
     new OfflineValidator(List.of())
         .validate(printed, ValidatedResourceKind.CLUSTER, Optional.empty())
         .problems()
-        .forEach(one -> notes.add(new Note(lineOf(one.path(), lines), one.text(), one.isError())));
+        .forEach(one -> notes.add(note(lineOf(one.path(), lines), one)));
     notes.sort(Comparator.comparingInt(Note::line));
     return new ConfImport(cluster, notes);
+  }
+
+  /**
+   * An unknown setting in an existing file is more likely from an old server than from a new one,
+   * and the new cluster has no preflight to find out.
+   */
+  private static Note note(int line, ValidationFinding finding) {
+    if (!finding.rule().equals(ConfigValidationResult.LEFT_TO_SERVER)) {
+      return new Note(line, finding.text(), finding.isError());
+    }
+    String text =
+        "%s: unknown setting or value; correct or remove the line, and add it to the manifest afterwards if the new server supports it"
+            .formatted(finding.path());
+    return new Note(line, text, /* isError= */ true);
   }
 
   /** A missing setting has the line of its section. */

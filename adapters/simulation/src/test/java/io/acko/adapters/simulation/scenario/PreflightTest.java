@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -93,6 +94,24 @@ class PreflightTest {
     assertThat(cluster.env().user().pods())
         .hasSameSizeAs(original)
         .allSatisfy(pod -> assertThat(pod.pod().configFiles().toString()).doesNotContain("20000"));
+  }
+
+  @Test
+  @Tag("full")
+  void decidesAboutASettingThatTheTableOfAPatchReleaseLacks() {
+    cluster.spec().image("aerospike:ce-8.1.2.5");
+    assertRolledOut();
+    List<String> upgraded = readyPods();
+    JsonObject unknown =
+        JsonObject.of("aerospikeConfig", JsonObject.of("mod-lua", JsonObject.of("new-limit", "4")))
+            .with("enableDynamicConfigUpdate", JsonValue.of(true));
+
+    cluster.edit(spec -> spec.override(spec.build().overlaidBy(unknown)));
+    cluster.advance(SETTLE_TIME);
+
+    assertThat(cluster.status().lastReconcileError()).contains("Preflight failed", "new-limit");
+    assertThat(cluster.events("PermanentError")).hasSize(1);
+    assertThat(readyPods()).isEqualTo(upgraded);
   }
 
   @Test

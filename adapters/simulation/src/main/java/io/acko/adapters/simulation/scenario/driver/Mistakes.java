@@ -130,6 +130,9 @@ public final class Mistakes {
   private List<Mistake> ofParameters() {
     List<Mistake> all = new ArrayList<>();
     for (Parameter parameter : ParameterTable.MEASURED.all()) {
+      if (parameter.name().equals("allow-unsafe-lua")) {
+        continue; // The image of the initial specs is too old for it, so it would reach no server.
+      }
       String context = parameter.context();
       InitialSpec spec = fieldValues.initialSpec(context.endsWith("device") ? "storage" : "plain");
       section(context).stream()

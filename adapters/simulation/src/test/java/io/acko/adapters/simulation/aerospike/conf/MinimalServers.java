@@ -7,7 +7,11 @@ import java.util.Set;
 final class MinimalServers {
   /** Parameters that {@code get-config} never reports. */
   static final Set<String> NEVER_REPORTED =
-      Set.of("mod-lua/cache-enabled", "mod-lua/user-path", "service/feature-key-file");
+      Set.of(
+          "mod-lua/allow-unsafe-lua",
+          "mod-lua/cache-enabled",
+          "mod-lua/user-path",
+          "service/feature-key-file");
 
   private static final String FILE =
       """
