@@ -31,6 +31,11 @@ crds:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false,ServerSideApply=true
     kustomize.toolkit.fluxcd.io/prune: disabled
 
+rbac:
+  # -- Lets the built-in roles `edit` and `admin` write clusters, backups, restores and schedules, which grants more than creating pods (see `SECURITY.md`).
+  # If `false`, bind the chart's ClusterRole whose name ends in `-edit` to the users that you choose.
+  aggregateToEditAndAdmin: true
+
 serviceAccount:
   # -- Annotations of the operator's ServiceAccount.
   annotations: {}
@@ -182,6 +187,8 @@ extraVolumes: []
 cluster:
   # -- Creates an AerospikeCluster in the release namespace. `helm uninstall` keeps it.
   # Enable it after the operator is running, because the CRD must exist and the webhook validates it.
+  # Its pods and backup Jobs can use the operator's ServiceAccount, so a user who may edit it gains the operator's permissions.
+  # In production, create clusters in other namespaces.
   enabled: false
   # -- The name of the cluster.
   name: aerospike

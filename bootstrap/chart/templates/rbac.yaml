@@ -205,8 +205,10 @@ metadata:
   name: {{ $name }}-edit
   labels:
     {{- include "acko.labels" $ | nindent 4 }}
+    {{- if $.Values.rbac.aggregateToEditAndAdmin }}
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
+    {{- end }}
 rules:
   - apiGroups: [acko.io]
     resources: [aerospikeclusters, aerospikeclusters/scale, aerospikeclustertemplates]

@@ -12,8 +12,8 @@ import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,14 +51,25 @@ public final class AdmitResource {
     return SpecDefaulter.applyDefaults(withTemplates(request));
   }
 
-  /** Validates an update of the scale subresource. */
-  public AdmissionResult scale(ClusterKey key, int size) {
-    return switch (clusters.observe(key)) {
-      case ReadResult.Found(var cluster) ->
-          validate(AdmissionRequest.scale(cluster.resource(), size));
-      case ReadResult.NotFound<ObservedCluster> _ -> new AdmissionResult.Allowed(List.of());
-      case ReadResult.Unknown(String why) -> AdmissionResult.unknown("spec.size", why);
-    };
+  /**
+   * Validates an update of the scale subresource.
+   *
+   * <p>The webhook does not authenticate its callers, and the findings quote the stored spec. A
+   * caller must therefore show with the UID that it knows the cluster. A wrong UID, a missing
+   * cluster and an unreadable one all get the same denial, which does not reveal whether the
+   * cluster exists.
+   */
+  public AdmissionResult scale(ClusterKey key, Uid uid, int size) {
+    return clusters
+        .observe(key)
+        .found()
+        .map(ObservedCluster::resource)
+        .filter(stored -> stored.uid().equals(uid))
+        .map(stored -> validate(AdmissionRequest.scale(stored, size)))
+        .orElseGet(
+            () ->
+                AdmissionResult.unknown(
+                    "spec.size", "the operator has not read a cluster with this name and UID"));
   }
 
   private AdmissionRequest withTemplates(AdmissionRequest request) {

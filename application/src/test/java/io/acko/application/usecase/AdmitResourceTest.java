@@ -16,6 +16,8 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,22 +120,39 @@ class AdmitResourceTest {
   void validatesScaleLikeUpdate() {
     AdmitResource admit =
         withCluster(new ReadResult.Found<>(Clusters.bare(Clusters.resource(Clusters.spec(3)))));
-    assertThat(admit.scale(Clusters.KEY, 2)).isInstanceOf(AdmissionResult.Allowed.class);
-    assertThat(admit.scale(Clusters.KEY, 1)).isInstanceOf(AdmissionResult.Denied.class);
-    assertThat(admit.scale(Clusters.KEY, 9)).isInstanceOf(AdmissionResult.Denied.class);
-    assertThat(admit.scale(Clusters.KEY, 0)).isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(admit.scale(Clusters.KEY, Clusters.UID, 2))
+        .isInstanceOf(AdmissionResult.Allowed.class);
+    assertThat(admit.scale(Clusters.KEY, Clusters.UID, 1))
+        .isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(admit.scale(Clusters.KEY, Clusters.UID, 9))
+        .isInstanceOf(AdmissionResult.Denied.class);
+    assertThat(admit.scale(Clusters.KEY, Clusters.UID, 0))
+        .isInstanceOf(AdmissionResult.Denied.class);
   }
 
   /** The autoscaler retries a denied request. */
   @Test
   void deniesScaleWhileClusterIsUnknown() {
-    assertThat(withCluster(new ReadResult.Unknown<>("the caches are cold")).scale(Clusters.KEY, 2))
+    assertThat(
+            withCluster(new ReadResult.Unknown<>("the caches are cold"))
+                .scale(Clusters.KEY, Clusters.UID, 2))
         .isInstanceOfSatisfying(
             AdmissionResult.Denied.class,
             denied ->
                 assertThat(denied.findings().getFirst().text())
-                    .contains("the caches are cold", "try again"));
-    assertThat(withCluster(new ReadResult.NotFound<>()).scale(Clusters.KEY, 2))
-        .isInstanceOf(AdmissionResult.Allowed.class);
+                    .contains("has not read", "try again"));
+  }
+
+  @Test
+  void scaleWithWrongUidRevealsNothing() {
+    Uid guess = new Uid("guess");
+    ObservedCluster cluster = Clusters.bare(Clusters.resource(Clusters.spec(3)));
+    ClusterKey key = Clusters.KEY;
+    for (int size : List.of(1, 3)) {
+      assertThat(withCluster(new ReadResult.Found<>(cluster)).scale(key, guess, size))
+          .isEqualTo(withCluster(new ReadResult.NotFound<>()).scale(key, guess, size))
+          .isEqualTo(
+              withCluster(new ReadResult.Unknown<>("a pod is too large")).scale(key, guess, size));
+    }
   }
 }

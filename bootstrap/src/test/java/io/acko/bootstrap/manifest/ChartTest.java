@@ -42,6 +42,7 @@ class ChartTest {
           Map.entry("nameOverride", "nameOverride: other"),
           Map.entry("fullnameOverride", "fullnameOverride: other"),
           Map.entry("crds.install", "crds: {install: false}"),
+          Map.entry("rbac.aggregateToEditAndAdmin", "rbac: {aggregateToEditAndAdmin: false}"),
           Map.entry("replicaCount", "replicaCount: 1"),
           Map.entry("image.repository", "image: {repository: elsewhere/acko}"),
           Map.entry("image.tag", "image: {tag: 9.9.9}"),
@@ -395,6 +396,13 @@ class ChartTest {
     String name = read(objects).webhook().name();
 
     assertThat(objects).anyMatch(one -> isNamed(one, "Service", name + "-webhook"));
+  }
+
+  @Test
+  void editRoleRemainsWithoutAggregation() {
+    assertThat(RenderedChart.text("acko", "ops", "rbac: {aggregateToEditAndAdmin: false}"))
+        .contains("name: acko-edit", "aggregate-to-view")
+        .doesNotContain("aggregate-to-edit", "aggregate-to-admin");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.Uid;
 import io.fabric8.kubernetes.api.model.admission.v1.AdmissionResponse;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -109,11 +110,15 @@ public final class AdmissionHandler {
     Optional<JsonValue> replicas = review.object().flatMap(scale -> scale.at("spec", "replicas"));
     // The API server omits a zero value.
     Optional<Integer> size = replicas.isEmpty() ? Optional.of(0) : replicas.get().asInteger();
+    // The API server copies the UID from the stored cluster, even if its client sent none.
+    Optional<Uid> uid =
+        review.before().flatMap(scale -> scale.text("metadata", "uid")).map(Uid::new);
+    if (uid.isEmpty()) {
+      return AdmissionResponses.badRequest("the scale request has no oldObject.metadata.uid");
+    }
+    ClusterKey key = new ClusterKey(review.namespace(), review.name());
     return size.map(
-            desired ->
-                AdmissionResponses.of(
-                    review,
-                    admission.scale(new ClusterKey(review.namespace(), review.name()), desired)))
+            desired -> AdmissionResponses.of(review, admission.scale(key, uid.get(), desired)))
         .orElseGet(() -> AdmissionResponses.badRequest("spec.replicas is not an integer"));
   }
 }

@@ -83,6 +83,15 @@ class ReviewRequestTest {
   }
 
   @Test
+  void scaleWithoutUidLearnsNothingAboutTheCluster() {
+    JsonObject review = Reviews.scale(1);
+    JsonObject response =
+        validated(review.with("request", review.map("request").without("oldObject")));
+    assertThat(allows(response)).isFalse();
+    assertThat(response.toString()).contains("metadata.uid").doesNotContain("replication-factor");
+  }
+
+  @Test
   void deniesNonNumericScale() {
     JsonObject review = Reviews.scale(3);
     JsonObject request = review.map("request");
@@ -189,7 +198,9 @@ class ReviewRequestTest {
     try (WebhookFixture rig = new WebhookFixture(unsynced)) {
       JsonObject response = rig.answer(rig.client(), WebhookFixture.CLUSTERS, Reviews.scale(3));
       assertThat(allows(response)).isFalse();
-      assertThat(response.text("status", "message").orElseThrow()).contains("no list yet");
+      assertThat(response.text("status", "message").orElseThrow())
+          .contains("try again")
+          .doesNotContain("no list yet");
     }
   }
 

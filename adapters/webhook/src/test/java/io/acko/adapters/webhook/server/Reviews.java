@@ -49,7 +49,7 @@ final class Reviews {
         JsonObject.build()
             .put("apiVersion", "autoscaling/v1")
             .put("kind", "Scale")
-            .put("metadata", metadata())
+            .put("metadata", metadata().with("uid", JsonValue.of(Clusters.UID.text())))
             .put("spec", spec.build())
             .build();
     JsonObject kind =
