@@ -2,8 +2,10 @@
   <!-- Logs problems to stderr. The run command replaces this configuration. -->
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder>
-      <pattern>%-5level %msg%n</pattern>
+    <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
+      <layout class="io.acko.bootstrap.config.SafeLogLayout">
+        <pattern>%-5level %msg%n</pattern>
+      </layout>
     </encoder>
   </appender>
   <!-- Suppresses the warning about v1alpha1 API versions. -->

@@ -2,6 +2,7 @@ package io.acko.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.acko.adapters.ui.text.SafeText;
 import io.acko.domain.backup.job.JobPlan;
 import io.acko.domain.backup.job.JobStep;
 import java.io.IOException;
@@ -41,10 +42,10 @@ public final class JobStepCommand {
         Files.writeString(path, file.getValue());
       }
       Files.writeString(Path.of(report), plan.report());
-      log.println(plan.report());
+      log.println(SafeText.escape(plan.report()));
       return plan.failed() ? 1 : 0;
     } catch (IOException e) {
-      log.println("Cannot use the Job's scratch volume: " + e);
+      log.println("Cannot use the Job's scratch volume: " + SafeText.oneLine(e.toString()));
       return 1;
     }
   }

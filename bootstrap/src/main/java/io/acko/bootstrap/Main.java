@@ -5,6 +5,7 @@ import com.google.inject.Module;
 import com.google.inject.spi.Message;
 import io.acko.adapters.cli.command.Commands;
 import io.acko.adapters.ui.file.UsageException;
+import io.acko.adapters.ui.text.TerminalWriter;
 import io.acko.adapters.wiring.Injectors;
 import io.acko.bootstrap.config.SettingOptions;
 import io.acko.bootstrap.lifecycle.SystemTimeSource;
@@ -105,19 +106,35 @@ public final class Main implements Callable<Integer> {
       command.getCommandSpec().version(line.getCommandSpec().version());
     }
     line.setParameterExceptionHandler(new UsageErrors());
-    line.setExecutionExceptionHandler(
-        (thrown, command, _) -> {
-          Collection<String> why =
-              switch (thrown) {
-                case UsageException wrong -> List.of(String.valueOf(wrong.getMessage()));
-                case CreationException failure -> causes(failure);
-                case UncheckedIOException failed -> List.of(String.valueOf(failed.getMessage()));
-                default -> throw thrown;
-              };
-          why.forEach(command.getErr()::println);
-          return thrown instanceof UsageException ? 2 : 1;
-        });
+    line.setExecutionStrategy(Main::execute);
+    line.setExecutionExceptionHandler((thrown, command, _) -> report(thrown, command));
     return line;
+  }
+
+  /** Gives the command writers that escape its output. The help is our own text, with colors. */
+  private static int execute(CommandLine.ParseResult parsed) {
+    Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+    if (helpExitCode != null) {
+      return helpExitCode;
+    }
+    if (parsed.hasSubcommand()) {
+      CommandLine command = parsed.subcommand().commandSpec().commandLine();
+      command.setOut(TerminalWriter.of(command.getOut()));
+      command.setErr(TerminalWriter.of(command.getErr()));
+    }
+    return new CommandLine.RunLast().execute(parsed);
+  }
+
+  /** Prints why a command failed, and returns its exit code. */
+  private static int report(Exception thrown, CommandLine command) {
+    TerminalWriter err = TerminalWriter.of(command.getErr());
+    switch (thrown) {
+      case UsageException wrong -> String.valueOf(wrong.getMessage()).lines().forEach(err::println);
+      case CreationException failure -> causes(failure).forEach(err::println);
+      case UncheckedIOException failed -> err.println(failed.getMessage());
+      default -> thrown.printStackTrace(err);
+    }
+    return thrown instanceof UsageException ? 2 : 1;
   }
 
   /**
@@ -129,7 +146,7 @@ public final class Main implements Callable<Integer> {
     for (Message message : failure.getErrorMessages()) {
       Throwable cause = message.getCause();
       if (cause == null) {
-        return List.of(String.valueOf(failure.getMessage()));
+        return String.valueOf(failure.getMessage()).lines().toList();
       }
       causes.add(Objects.requireNonNullElse(cause.getMessage(), message.getMessage()));
     }

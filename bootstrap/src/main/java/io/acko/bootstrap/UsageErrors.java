@@ -1,6 +1,7 @@
 package io.acko.bootstrap;
 
 import io.acko.adapters.ui.text.SpellingSuggestions;
+import io.acko.adapters.ui.text.TerminalWriter;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class UsageErrors implements IParameterExceptionHandler {
   @Override
   public int handleParseException(ParameterException error, String[] arguments) {
     CommandSpec command = error.getCommandLine().getCommandSpec();
-    PrintWriter err = error.getCommandLine().getErr();
+    PrintWriter err = TerminalWriter.of(error.getCommandLine().getErr());
     err.println(describe(error, command));
     err.println("For usage, run: " + command.qualifiedName() + " --help");
     err.flush();

@@ -3,13 +3,14 @@ package io.acko.bootstrap.config;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.EncoderBase;
 import ch.qos.logback.core.encoder.JsonEscapeUtil;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import io.acko.adapters.ui.text.SafeText;
 import java.io.Console;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -57,11 +58,15 @@ public final class LogSetup {
               Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
         };
     if (text) {
-      PatternLayoutEncoder pattern = new PatternLayoutEncoder();
+      SafeLogLayout pattern = new SafeLogLayout();
       pattern.setContext(context);
       pattern.setPattern("%d{HH:mm:ss.SSS} %-5level %msg %kvp%n");
       pattern.start();
-      return pattern;
+      LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+      encoder.setContext(context);
+      encoder.setLayout(pattern);
+      encoder.start();
+      return encoder;
     }
     JsonLineEncoder json = new JsonLineEncoder();
     json.setContext(context);
@@ -84,7 +89,7 @@ public final class LogSetup {
       if (event.getThrowableProxy() != null) {
         line.add(member("stacktrace", ThrowableProxyUtil.asString(event.getThrowableProxy())));
       }
-      return line.toString().getBytes(StandardCharsets.UTF_8);
+      return SafeText.escape(line.toString()).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

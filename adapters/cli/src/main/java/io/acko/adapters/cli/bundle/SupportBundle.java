@@ -6,6 +6,7 @@ import io.acko.adapters.cli.output.StatusDocument;
 import io.acko.adapters.cli.output.StatusPrinter;
 import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.text.Redaction;
+import io.acko.adapters.ui.text.SafeText;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
 import io.acko.domain.failure.Reading;
@@ -47,7 +48,7 @@ public record SupportBundle(
         ZipEntry entry = new ZipEntry(key.name() + "/" + file.getKey());
         entry.setTimeLocal(at.atZone(ZoneOffset.UTC).toLocalDateTime());
         zip.putNextEntry(entry);
-        zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+        zip.write(SafeText.escape(file.getValue()).getBytes(StandardCharsets.UTF_8));
         zip.closeEntry();
       }
     }

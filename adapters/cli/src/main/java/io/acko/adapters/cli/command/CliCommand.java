@@ -1,6 +1,8 @@
 package io.acko.adapters.cli.command;
 
+import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.json.JsonValue;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,6 +22,11 @@ abstract class CliCommand implements Callable<Integer> {
 
   PrintWriter out() {
     return spec.commandLine().getOut();
+  }
+
+  void printJson(JsonValue document) {
+    out().print(PrettyJson.write(document));
+    out().println();
   }
 
   TextWriter writer() {

@@ -119,10 +119,12 @@ public final class ImportCommand extends CliCommand {
             .map(note -> file + ": " + describe(note))
             .toList();
     if (!errors.isEmpty()) {
-      return fail(String.join(System.lineSeparator(), errors));
+      errors.forEach(spec.commandLine().getErr()::println);
+      return 1;
     }
     result.notes().forEach(note -> out().println("# " + describe(note)));
-    out().println(YamlCodec.write(result.cluster()).strip());
+    out().print(YamlCodec.write(result.cluster()).strip());
+    out().println();
     return 0;
   }
 

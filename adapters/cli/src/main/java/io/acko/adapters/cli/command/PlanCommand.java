@@ -6,7 +6,6 @@ import io.acko.adapters.cli.output.PlanPrinter;
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.cli.output.SimulatedChangePrinter;
 import io.acko.adapters.cli.output.ValidationPrinter;
-import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
@@ -143,7 +142,7 @@ public final class PlanCommand extends CliCommand {
 
   private int finish() {
     if (output.isJson()) {
-      out().println(PrettyJson.write(results.toJson()));
+      printJson(results.toJson());
     }
     return switch (results.verdict()) {
       case WOULD_PROCEED -> 0;

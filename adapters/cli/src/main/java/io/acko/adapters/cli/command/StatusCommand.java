@@ -6,7 +6,6 @@ import io.acko.adapters.cli.output.ProgressPrinter;
 import io.acko.adapters.cli.output.StatusDocument;
 import io.acko.adapters.cli.output.StatusPrinter;
 import io.acko.adapters.crd.mapping.StatusMapping;
-import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -74,7 +73,7 @@ public final class StatusCommand extends CliCommand {
       }
       ClusterListPrinter printer = new ClusterListPrinter(clusters.known().orElseThrow());
       if (output.isJson()) {
-        out().println(PrettyJson.write(printer.document()));
+        printJson(printer.document());
       } else {
         printer.print(writer());
       }
@@ -101,7 +100,7 @@ public final class StatusCommand extends CliCommand {
 
   private void print(ClusterReport report) {
     if (output.isJson()) {
-      out().println(PrettyJson.write(StatusDocument.of(report)));
+      printJson(StatusDocument.of(report));
     } else {
       new StatusPrinter(report, env.time().now(), output.isWide()).print(writer());
     }

@@ -2,7 +2,6 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.ValidationPrinter;
 import io.acko.adapters.crd.yaml.ParsedResource;
-import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
@@ -72,7 +71,7 @@ public final class ValidateCommand extends CliCommand {
                 .allMatch(one -> strict ? one.problems().isEmpty() : one.errors() == 0);
     ValidationPrinter printer = new ValidationPrinter(results, others);
     if (output.isJson()) {
-      out().println(PrettyJson.write(printer.document(valid, inputErrors)));
+      printJson(printer.document(valid, inputErrors));
     } else if (!results.isEmpty()) {
       printer.print(writer());
     }

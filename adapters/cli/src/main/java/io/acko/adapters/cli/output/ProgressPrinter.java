@@ -1,5 +1,7 @@
 package io.acko.adapters.cli.output;
 
+import io.acko.adapters.ui.text.SafeText;
+import io.acko.adapters.ui.text.TerminalWriter;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
@@ -27,12 +29,12 @@ public final class ProgressPrinter {
 
   private static final String WRAP_ON = "\033[?7h";
 
-  private final PrintWriter out;
+  private final TerminalWriter out;
   private final boolean terminal;
   private String last = "";
 
   public ProgressPrinter(PrintWriter out, boolean terminal) {
-    this.out = out;
+    this.out = TerminalWriter.of(out);
     this.terminal = terminal;
   }
 
@@ -93,9 +95,11 @@ public final class ProgressPrinter {
             "+%d:%02d  %s",
             elapsed.toMinutes(),
             elapsed.toSecondsPart(),
-            text.replaceAll("\\p{Cntrl}", " "));
+            SafeText.oneLine(text));
     if (terminal) {
-      out.print(ERASE_LINE + WRAP_OFF + line + WRAP_ON);
+      out.control(ERASE_LINE + WRAP_OFF);
+      out.print(line);
+      out.control(WRAP_ON);
     } else if (!text.equals(last)) {
       out.println(line);
     }
@@ -106,7 +110,7 @@ public final class ProgressPrinter {
   /** Erases the bar, so that other output can follow. */
   public void end() {
     if (terminal) {
-      out.print(ERASE_LINE);
+      out.control(ERASE_LINE);
       out.flush();
     }
   }

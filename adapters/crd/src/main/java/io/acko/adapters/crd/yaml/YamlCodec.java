@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -30,6 +31,10 @@ public final class YamlCodec {
    * tabs.
    */
   private static final String TAB_PLACEHOLDER = "\uE000";
+
+  /** The CLI prints such characters as escapes, which YAML reads only between double quotes. */
+  private static final Pattern INVISIBLE =
+      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]");
 
   private static final String TOO_DEEP = "is nested too deeply or contains a recursive alias";
 
@@ -129,6 +134,9 @@ public final class YamlCodec {
 
     @Override
     protected Node representScalar(Tag tag, String value, ScalarStyle style) {
+      if (INVISIBLE.matcher(value).find()) {
+        return super.representScalar(tag, value, ScalarStyle.DOUBLE_QUOTED);
+      }
       boolean block =
           tag.equals(Tag.STR) && value.contains("\n") && !value.contains(TAB_PLACEHOLDER);
       return block

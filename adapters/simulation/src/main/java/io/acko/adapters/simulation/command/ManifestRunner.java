@@ -84,7 +84,7 @@ final class ManifestRunner {
           .forEach(error -> errors.add(resource.location(error.path()) + ": " + error.text()));
     }
     if (!errors.isEmpty()) {
-      throw new UsageException(String.join(System.lineSeparator(), errors));
+      throw new UsageException(errors);
     }
   }
 }

@@ -87,7 +87,8 @@ final class ProfileRunner {
     int code = replay(left, "profile " + left.profile().text() + ", shrunk");
     ScenarioSource source = new ScenarioSource(small.get());
     out.println();
-    out.println(ShrinkReport.of(small.get()));
+    out.print(ShrinkReport.of(small.get()));
+    out.println();
     out.println(
         "Regression test for "
             + "adapters/simulation/src/test/java/io/acko/adapters/simulation/scenario/"

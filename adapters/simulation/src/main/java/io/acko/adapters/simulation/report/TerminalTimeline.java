@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.text.TerminalWriter;
 import io.acko.adapters.ui.text.TextWriter;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -17,7 +18,7 @@ public final class TerminalTimeline {
   private static final int LEAST_TEXT = 40;
   private static final String SERVERS = "%7s %6s  ";
 
-  private final PrintWriter out;
+  private final TerminalWriter out;
   private final int columns;
   private final boolean colours;
 
@@ -26,7 +27,7 @@ public final class TerminalTimeline {
    * @param colours whether to use ANSI colors
    */
   public TerminalTimeline(PrintWriter out, int columns, boolean colours) {
-    this.out = out;
+    this.out = TerminalWriter.of(out);
     this.columns = columns;
     this.colours = colours;
   }
@@ -41,7 +42,8 @@ public final class TerminalTimeline {
     for (Entry entry : timeline.entries()) {
       Duration gap = entry.at().minus(last);
       if (gap.compareTo(GAP) > 0) {
-        out.println(colour("2", "           … " + Elapsed.length(gap) + " later"));
+        printColoured("2", "           … " + Elapsed.length(gap) + " later");
+        out.println();
       }
       print(entry, run.chart().at(entry.at()));
       last = entry.at();
@@ -60,7 +62,7 @@ public final class TerminalTimeline {
         TextWriter.wrap(EventType.describe(entry), Math.max(LEAST_TEXT, columns - LEFT - 1));
     String breaker = String.format(Locale.ROOT, "%-9s", entry.breaker());
     out.print(String.format(Locale.ROOT, "%-10s ", Elapsed.clock(entry.at())));
-    out.print(colour(breakerColour(entry.breaker()), breaker));
+    printColoured(breakerColour(entry.breaker()), breaker);
     out.print(
         String.format(
             Locale.ROOT,
@@ -70,7 +72,9 @@ public final class TerminalTimeline {
             entry.readyPods()));
     out.print(servers(sample));
     for (int i = 0; i < lines.size(); i++) {
-      out.println((i == 0 ? "" : " ".repeat(LEFT)) + colour(textColour(entry), lines.get(i)));
+      out.print(i == 0 ? "" : " ".repeat(LEFT));
+      printColoured(textColour(entry), lines.get(i));
+      out.println();
     }
   }
 
@@ -99,7 +103,15 @@ public final class TerminalTimeline {
     };
   }
 
-  private String colour(String code, String text) {
-    return colours ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
+  private void printColoured(String code, String text) {
+    setColour(code);
+    out.print(text);
+    setColour("0");
+  }
+
+  private void setColour(String code) {
+    if (colours) {
+      out.control("\u001b[" + code + "m");
+    }
   }
 }

@@ -67,7 +67,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
 
   public void requireValid() {
     if (!errors.isEmpty()) {
-      throw new UsageException(String.join(System.lineSeparator(), errors));
+      throw new UsageException(errors);
     }
   }
 

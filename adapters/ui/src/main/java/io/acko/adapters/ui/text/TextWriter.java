@@ -27,7 +27,7 @@ public final class TextWriter {
   /** Creates a writer that applies {@code filter} to each text before wrapping it. */
   public TextWriter(PrintWriter out, int width, UnaryOperator<String> filter) {
     this.filter = filter;
-    this.out = out;
+    this.out = TerminalWriter.of(out);
     this.width = width;
   }
 
