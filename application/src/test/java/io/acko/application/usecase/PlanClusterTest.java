@@ -17,6 +17,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.TestPod;
 import io.acko.domain.aerospike.diff.ChangeImpact;
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.ReadResult;
@@ -240,7 +241,8 @@ class PlanClusterTest {
               assertThat(rack.change().orElseThrow().impact()).isEqualTo(ChangeImpact.DYNAMIC);
               assertThat(rack.change().orElseThrow().commands())
                   .containsExactly(
-                      new SetConfigCommand("set-config:context=service;proto-fd-max=20000"));
+                      new SetConfigCommand(
+                          InfoText.of("set-config:context=service;proto-fd-max=20000")));
             });
     assertThat(live.risks()).isEmpty();
 

@@ -1,10 +1,12 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.aerospike.info.NamespaceName;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobResults;
 import io.acko.domain.backup.job.JobTask;
+import io.acko.domain.backup.store.BackupData;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -291,6 +293,15 @@ final class JobAttemptPolicy {
   /** Starts a Job, or waits until the former one is gone. */
   JobProgress start(
       JobTask task, BackupDestination destination, BackupJobSettings settings, JsonObject notes) {
+    Optional<String> invalid =
+        task.namespaces().stream().filter(one -> !NamespaceName.isValid(one)).findFirst();
+    if (invalid.isPresent()) {
+      return failed(
+          new Failure.Rejected(
+              FailureReason.INVALID_NAME,
+              "The name of namespace %s cannot be used in a backup or restore"
+                  .formatted(BackupData.quoted(invalid.get()))));
+    }
     Optional<String> remaining =
         Stream.concat(
                 observed.job().pods().stream()

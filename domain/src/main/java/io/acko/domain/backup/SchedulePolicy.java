@@ -11,6 +11,7 @@ import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.spec.ShellWord;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.UnconfirmedBackup;
@@ -329,11 +330,11 @@ final class SchedulePolicy {
     return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup and read this status again. Only if %6$s has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
         .formatted(
             backup.describe(),
-            schedule.clusterName(),
+            ShellWord.of(schedule.clusterName()),
             key.namespace(),
             key.name(),
             BackupScheduleSpec.CONFIRM,
-            backup.id());
+            ShellWord.of(backup.id().text()));
   }
 
   private String howToRelease(List<BackupId> kept) {

@@ -1,7 +1,9 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ShellWord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,7 +61,8 @@ final class Remedies {
 
   /** Without the cutoff a start loads the evicted records again, so they may need room first. */
   private List<String> endCutoff(String namespace) {
-    String reset = "run asinfo -v 'eviction-reset:namespace=%s' in one pod".formatted(namespace);
+    String command = new AdminCommand.EvictionReset(namespace).command().text();
+    String reset = "run asinfo -v " + ShellWord.quoted(command) + " in one pod";
     Assessment afterReset = assessment.withoutCutoff(namespace);
     boolean fitsAfterReset =
         afterReset.breaches().stream().noneMatch(breach -> breach.namespace().equals(namespace));

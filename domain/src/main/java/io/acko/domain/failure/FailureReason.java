@@ -42,6 +42,8 @@ public enum FailureReason implements ApiEnum {
   BUCKET_NOT_FOUND("BucketNotFound", FailureKind.TRANSIENT),
   BACKUP_NOT_FOUND("BackupNotFound", FailureKind.TRANSIENT),
   BACKUP_DAMAGED("BackupDamaged", FailureKind.TRANSIENT),
+  /** A name in a manifest or from a server would change the meaning of a command or a path. */
+  INVALID_NAME("InvalidName", FailureKind.PERMANENT),
   NAMESPACE_NOT_FOUND("NamespaceNotFound", FailureKind.TRANSIENT),
   /**
    * Only {@code spec.existingRecords} lets a restore write to a namespace that is in use. If that

@@ -16,7 +16,9 @@ import static io.acko.domain.observation.ServiceStatistic.WRITES;
 import static io.acko.domain.observation.ServiceStatistic.WRITE_ERRORS;
 import static io.acko.domain.observation.ServiceStatistic.WRITE_QUEUE;
 
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.spec.ShellWord;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -279,7 +281,8 @@ final class ServiceChecks {
     } else if (data.isPresent()) {
       figure += ", " + usage(storage) + ", and evict-used-pct is " + data.get();
     } else {
-      remedy = "remove the eviction cutoff with asinfo -v eviction-reset:namespace=" + namespace;
+      String command = new AdminCommand.EvictionReset(namespace).command().text();
+      remedy = "remove the eviction cutoff with asinfo -v " + ShellWord.of(command);
     }
     // The server evicts once per period.
     Duration period =

@@ -17,6 +17,7 @@ import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoErrorCode;
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -195,11 +196,13 @@ public abstract class AerospikeCommanderContract {
   }
 
   private static AdminCommand service(String setting) {
-    return new SetConfig(new SetConfigCommand("set-config:context=service;" + setting));
+    return new SetConfig(
+        new SetConfigCommand(InfoText.of("set-config:context=service;" + setting)));
   }
 
   private Map<String, AdminCommandOutcome> change(String text) {
-    return control().execute(threeServers(), new SetConfig(new SetConfigCommand(text)), within());
+    return control()
+        .execute(threeServers(), new SetConfig(new SetConfigCommand(InfoText.of(text))), within());
   }
 
   private String[] pods() {

@@ -1,5 +1,8 @@
 package io.acko.domain.aerospike.diff;
 
+import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.info.GetConfigContext;
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterFlag;
@@ -122,30 +125,33 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
    * contains a separator of the info protocol.
    */
   private static Optional<SetConfigCommand> command(ParameterKey key, String value) {
-    return commandPrefix(key.section())
-        .map(prefix -> "set-config:context=" + prefix + key.name() + "=" + value)
-        .filter(text -> isOneCommand(key, value))
-        .map(SetConfigCommand::new);
+    // set-config takes one word, whereas a line of the file can have none or several.
+    if (ConfTokens.of(value).size() != 1) {
+      return Optional.empty();
+    }
+    return inSection(key.section(), key.name(), value).filter(change -> change.command().isValid());
   }
 
-  private static Optional<String> commandPrefix(SectionPath sectionPath) {
-    String namespace = NAMESPACE + ";namespace=" + sectionPath.label(NAMESPACE) + ";";
-    return switch (sectionPath.context()) {
-      case "service" -> Optional.of("service;");
-      case "network/heartbeat" -> Optional.of("network;heartbeat.");
-      case "network/fabric" -> Optional.of("network;fabric.");
-      case NAMESPACE -> Optional.of(namespace);
-      case SET -> Optional.of(namespace + "set=" + sectionPath.label("set") + ";");
-      case GEO -> Optional.of(namespace + "geo2dsphere-within-");
+  private static Optional<SetConfigCommand> inSection(
+      SectionPath section, String name, String value) {
+    GetConfigContext network = new GetConfigContext.Network();
+    GetConfigContext namespace = new GetConfigContext.Namespace(section.label(NAMESPACE));
+    return switch (section.context()) {
+      case "service" ->
+          Optional.of(SetConfigCommand.of(new GetConfigContext.Service(), name, value));
+      case "network/heartbeat" ->
+          Optional.of(SetConfigCommand.of(network, "heartbeat." + name, value));
+      case "network/fabric" -> Optional.of(SetConfigCommand.of(network, "fabric." + name, value));
+      case NAMESPACE -> Optional.of(SetConfigCommand.of(namespace, name, value));
+      case SET -> {
+        InfoText set = SetConfigCommand.of(namespace, "set", section.label("set")).command();
+        yield Optional.of(new SetConfigCommand(set.with(name, value)));
+      }
+      case GEO -> Optional.of(SetConfigCommand.of(namespace, "geo2dsphere-within-" + name, value));
       default ->
-          sectionPath.context().startsWith("namespace/storage-engine-")
-              ? Optional.of(namespace)
+          section.context().startsWith("namespace/storage-engine-")
+              ? Optional.of(SetConfigCommand.of(namespace, name, value))
               : Optional.empty();
     };
-  }
-
-  private static boolean isOneCommand(ParameterKey key, String value) {
-    String words = value + key.section().label(NAMESPACE) + key.section().label("set");
-    return !value.isEmpty() && words.chars().noneMatch(c -> ";:=\n\t ".indexOf(c) >= 0);
   }
 }

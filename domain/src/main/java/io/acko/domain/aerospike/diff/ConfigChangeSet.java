@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.diff;
 
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
  *     apply the whole set only if its impact is {@link ChangeImpact#DYNAMIC}
  */
 public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigCommand> commands) {
-  private static final SetConfigCommand RECLUSTER = new SetConfigCommand("recluster:");
+  private static final SetConfigCommand RECLUSTER = new SetConfigCommand(InfoText.of("recluster:"));
 
   public ConfigChangeSet {
     changes = List.copyOf(changes);

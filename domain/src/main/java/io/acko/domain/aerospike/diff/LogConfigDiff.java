@@ -100,9 +100,7 @@ final class LogConfigDiff {
         Optional.of(to.text()),
         ChangeImpact.DYNAMIC,
         "log levels are dynamic",
-        to.assignments().stream()
-            .map(one -> new SetConfigCommand("log-set:id=" + id + ";" + one))
-            .toList(),
+        to.assignments().stream().map(one -> SetConfigCommand.logLevel(id, one)).toList(),
         false);
   }
 }

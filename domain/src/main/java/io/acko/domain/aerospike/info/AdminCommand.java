@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.info;
 
+
 import java.util.List;
 
 /** A command that changes the state of a running server, until the server restarts. */
@@ -11,7 +12,7 @@ public sealed interface AdminCommand {
    */
   static AdminCommand resetHeartbeat() {
     return new SetConfig(
-        new SetConfigCommand("set-config:context=network;heartbeat.protocol=reset"));
+        SetConfigCommand.of(new GetConfigContext.Network(), "heartbeat.protocol", "reset"));
   }
 
   /**
@@ -26,7 +27,7 @@ public sealed interface AdminCommand {
    */
   static AdminCommand setMinClusterSize(int size) {
     return new SetConfig(
-        new SetConfigCommand("set-config:context=service;min-cluster-size=" + size));
+        SetConfigCommand.of(new GetConfigContext.Service(), "min-cluster-size", size));
   }
 
   /**
@@ -64,7 +65,8 @@ public sealed interface AdminCommand {
       case TipClear(List<HostAndPort> seeds) -> InfoCommands.tipClear(seeds);
       case AlumniReset _ -> InfoCommands.SERVICES_ALUMNI_RESET;
       case EvictionReset(String namespace) ->
-          new InfoCommand<>("eviction-reset:namespace=" + namespace, InfoValueParser::ok);
+          new InfoCommand<>(
+              InfoText.of("eviction-reset:namespace=%s", namespace), InfoValueParser::ok);
       case CorrectMinClusterSize(int size) -> setMinClusterSize(size).command();
       case Recluster _ -> InfoCommands.RECLUSTER;
     };

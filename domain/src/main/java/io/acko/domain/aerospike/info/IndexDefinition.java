@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** One index in the answer to {@code sindex-list:b64=true}. */
@@ -20,7 +21,10 @@ public final class IndexDefinition {
   /** The fields that have a value, in the server's order. */
   private final Map<String, String> fields;
 
-  private IndexDefinition(Map<String, String> fields) {
+  private final String entry;
+
+  private IndexDefinition(String entry, Map<String, String> fields) {
+    this.entry = entry;
     this.fields = Collections.unmodifiableMap(fields);
   }
 
@@ -36,10 +40,27 @@ public final class IndexDefinition {
         }
       }
       if (fields.containsKey("indexname")) {
-        indexes.add(new IndexDefinition(fields));
+        indexes.add(new IndexDefinition(entry, fields));
       }
     }
     return indexes;
+  }
+
+  /** Returns the index as the server has listed it. */
+  public String entry() {
+    return entry;
+  }
+
+  /**
+   * Returns whether the index can be created with one unambiguous command. A field occurs twice if
+   * a name contains text such as {@code :ns=other}.
+   */
+  public boolean isValid() {
+    List<String> names =
+        SEPARATOR.splitAsStream(entry).map(field -> field.split("=", 2)[0]).toList();
+    return Set.copyOf(names).size() == names.size()
+        && !names.contains("namespace")
+        && createCommand(SEPARATE_TYPE_SINCE).isValid();
   }
 
   public String namespace() {
@@ -56,15 +77,17 @@ public final class IndexDefinition {
   }
 
   /** Returns the command that creates the index on a server, which rejects a kind that it lacks. */
-  public String createCommand(ServerVersion server) {
+  public InfoText createCommand(ServerVersion server) {
     Map<String, String> parameters = new LinkedHashMap<>(fields);
     parameters.remove("ns");
     parameters.remove("state");
     if (server.compareTo(SEPARATE_TYPE_SINCE) < 0 && parameters.containsKey("bin")) {
       parameters.put("indexdata", parameters.remove("bin") + "," + parameters.remove("type"));
     }
-    StringBuilder command = new StringBuilder("sindex-create:namespace=" + namespace());
-    parameters.forEach((key, value) -> command.append(';').append(key).append('=').append(value));
-    return command.toString();
+    InfoText command = InfoText.of("sindex-create:namespace=%s", namespace());
+    for (Map.Entry<String, String> parameter : parameters.entrySet()) {
+      command = command.with(parameter.getKey(), parameter.getValue());
+    }
+    return command;
   }
 }

@@ -19,9 +19,8 @@ public final class InfoCommand<T> {
 
   private static final int MAX_RAW_LENGTH = 200;
 
-  private final String text;
+  private final InfoText text;
   private final Function<String, Reading<T>> reader;
-  private final boolean single;
 
   /**
    * Creates a command.
@@ -29,24 +28,14 @@ public final class InfoCommand<T> {
    * @param text the command without a line terminator
    * @param reader parses a response that is not an error
    */
-  public InfoCommand(String text, Function<String, Reading<T>> reader) {
+  public InfoCommand(InfoText text, Function<String, Reading<T>> reader) {
     this.text = text;
     this.reader = reader;
-    this.single = !text.isEmpty() && !hasControlCharacter(text);
-  }
-
-  private static boolean hasControlCharacter(String text) {
-    for (int at = 0; at < text.length(); at++) {
-      if (Character.isISOControl(text.charAt(at))) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Returns the command without a line terminator. */
   public String text() {
-    return text;
+    return text.text();
   }
 
   /** Parses a response. */
@@ -62,9 +51,9 @@ public final class InfoCommand<T> {
     };
   }
 
-  /** Returns whether the text is a single command. A line break would inject a second one. */
-  boolean isSingleCommand() {
-    return single;
+  /** Returns whether the command may be sent. */
+  boolean isValid() {
+    return text.isValid();
   }
 
   private static String truncate(String raw) {
@@ -73,7 +62,7 @@ public final class InfoCommand<T> {
 
   @Override
   public String toString() {
-    return text;
+    return text.text();
   }
 
   /** Recognizes the error formats of info responses (8.1.2). */

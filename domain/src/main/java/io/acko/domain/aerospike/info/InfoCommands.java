@@ -14,42 +14,43 @@ public final class InfoCommands {
 
   /** The access addresses that the server advertises to clients. */
   public static final InfoCommand<List<HostAndPort>> SERVICE_CLEAR_STD =
-      new InfoCommand<>("service-clear-std", HostAndPort::readAll);
+      new InfoCommand<>(InfoText.of("service-clear-std"), HostAndPort::readAll);
 
   /** Clears the list of former cluster members. */
   public static final InfoCommand<OkResponse> SERVICES_ALUMNI_RESET =
-      new InfoCommand<>("services-alumni-reset", InfoValueParser::ok);
+      new InfoCommand<>(InfoText.of("services-alumni-reset"), InfoValueParser::ok);
 
   public static final InfoCommand<String> BUILD =
-      new InfoCommand<>("build", InfoValueParser::version);
+      new InfoCommand<>(InfoText.of("build"), InfoValueParser::version);
 
   /** The node id, in uppercase hex without leading zeros. */
-  public static final InfoCommand<String> NODE = new InfoCommand<>("node", InfoValueParser::hex);
+  public static final InfoCommand<String> NODE =
+      new InfoCommand<>(InfoText.of("node"), InfoValueParser::hex);
 
   public static final InfoCommand<String> CLUSTER_NAME =
-      new InfoCommand<>("cluster-name", InfoValueParser::nonBlank);
+      new InfoCommand<>(InfoText.of("cluster-name"), InfoValueParser::nonBlank);
 
   /** The namespace names, in configuration order. */
   public static final InfoCommand<List<String>> NAMESPACES =
       new InfoCommand<>(
-          "namespaces",
+          InfoText.of("namespaces"),
           text ->
               InfoValueParser.nonBlank(text).flatMap(names -> InfoValueParser.list(names, ';')));
 
   /** The statistics of the Aerospike node. */
   public static final InfoCommand<InfoFields> STATISTICS =
-      new InfoCommand<>("statistics", text -> InfoFields.read(text, ';'));
+      new InfoCommand<>(InfoText.of("statistics"), text -> InfoFields.read(text, ';'));
 
   /** The number of rebalances; -1 before the first, while clients cannot yet connect. */
   public static final InfoCommand<Long> PARTITION_GENERATION =
-      new InfoCommand<>("partition-generation", InfoValueParser::generation);
+      new InfoCommand<>(InfoText.of("partition-generation"), InfoValueParser::generation);
 
   /**
    * Triggers a rebalance with a new cluster key. Send it to all Aerospike nodes: the principal runs
    * it, and the others respond {@link InfoErrorCode#NOT_PRINCIPAL}.
    */
   public static final InfoCommand<OkResponse> RECLUSTER =
-      new InfoCommand<>("recluster:", InfoValueParser::ok);
+      new InfoCommand<>(InfoText.of("recluster:"), InfoValueParser::ok);
 
   private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
 
@@ -66,7 +67,7 @@ public final class InfoCommands {
    */
   public static InfoCommand<Long> histogramWithoutTtls(String namespace) {
     return new InfoCommand<>(
-        "histogram:namespace=" + namespace + ";type=ttl",
+        InfoText.of("histogram:namespace=%s;type=ttl", namespace),
         text ->
             new Reading.Known<>(
                 ONLY_FIRST_SECOND
@@ -78,19 +79,20 @@ public final class InfoCommands {
 
   /** Returns the command for the statistics and the configuration of a namespace. */
   public static InfoCommand<InfoFields> namespace(String name) {
-    return new InfoCommand<>("namespace/" + name, text -> InfoFields.read(text, ';'));
+    return new InfoCommand<>(InfoText.of("namespace/%s", name), text -> InfoFields.read(text, ';'));
   }
 
   /** Returns the command that tells whether a set of a namespace was truncated since the start. */
   public static InfoCommand<Boolean> hasTruncatedSet(String namespace) {
     return new InfoCommand<>(
-        "sets/" + namespace, text -> new Reading.Known<>(TRUNCATED.matcher(text).find()));
+        InfoText.of("sets/%s", namespace),
+        text -> new Reading.Known<>(TRUNCATED.matcher(text).find()));
   }
 
   /** Returns the command for the statistics and the configuration of each set of a namespace. */
   public static InfoCommand<List<InfoFields>> sets(String namespace) {
     return new InfoCommand<>(
-        "sets/" + namespace,
+        InfoText.of("sets/%s", namespace),
         text ->
             new Reading.Known<>(
                 Stream.of(text.split(";", -1))
@@ -105,7 +107,7 @@ public final class InfoCommands {
    */
   public static InfoCommand<String> clusterStable(int size) {
     return new InfoCommand<>(
-        "cluster-stable:size=" + size + ";ignore-migrations=false", InfoValueParser::hex);
+        InfoText.of("cluster-stable:size=%s;ignore-migrations=false", size), InfoValueParser::hex);
   }
 
   /**
@@ -115,27 +117,29 @@ public final class InfoCommands {
    */
   public static InfoCommand<OkResponse> tipClear(List<HostAndPort> seeds) {
     return new InfoCommand<>(
-        "tip-clear:host-port-list="
-            + seeds.stream().map(HostAndPort::text).collect(Collectors.joining(",")),
+        InfoText.of(
+            "tip-clear:host-port-list=%s",
+            seeds.stream().map(HostAndPort::text).collect(Collectors.joining(","))),
         InfoValueParser::ok);
   }
 
   /** Returns the command that reads a context. Log levels are returned in lowercase. */
   public static InfoCommand<InfoFields> getConfig(GetConfigContext context) {
     return switch (context) {
-      case GetConfigContext.Service _ -> getConfig("service");
-      case GetConfigContext.Network _ -> getConfig("network");
-      case GetConfigContext.Namespace(String name) -> getConfig("namespace;namespace=" + name);
+      case GetConfigContext.Service _ -> fields(InfoText.of("get-config:context=service"));
+      case GetConfigContext.Network _ -> fields(InfoText.of("get-config:context=network"));
+      case GetConfigContext.Namespace(String name) ->
+          fields(InfoText.of("get-config:context=namespace;namespace=%s", name));
       // get-config has no context for logging. The response is misc:INFO;alloc:INFO;...
       case GetConfigContext.LogSink(int id) ->
           new InfoCommand<>(
-              "log/" + id,
+              InfoText.of("log/%s", id),
               text -> InfoFields.read(text.replace(':', '=').toLowerCase(Locale.ROOT), ';'));
     };
   }
 
-  private static InfoCommand<InfoFields> getConfig(String context) {
-    return new InfoCommand<>("get-config:context=" + context, text -> InfoFields.read(text, ';'));
+  private static InfoCommand<InfoFields> fields(InfoText command) {
+    return new InfoCommand<>(command, text -> InfoFields.read(text, ';'));
   }
 
   /**
@@ -143,7 +147,7 @@ public final class InfoCommands {
    * ok} to some invalid values, so the caller must read the value back.
    */
   public static InfoCommand<OkResponse> change(SetConfigCommand command) {
-    return new InfoCommand<>(command.text(), InfoValueParser::ok);
+    return new InfoCommand<>(command.command(), InfoValueParser::ok);
   }
 
   /**
@@ -152,7 +156,7 @@ public final class InfoCommands {
    */
   public static InfoCommand<BigInteger> replicas(String namespace) {
     return new InfoCommand<>(
-        "replicas",
+        InfoText.of("replicas"),
         text ->
             Stream.of(text.split(";", -1))
                 .filter(entry -> entry.startsWith(namespace + ":"))

@@ -67,7 +67,7 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
 
   private List<String> sent() {
     return commands.stream()
-        .filter(InfoCommand::isSingleCommand)
+        .filter(InfoCommand::isValid)
         .map(InfoCommand::text)
         .distinct()
         .toList();

@@ -20,9 +20,9 @@ public final class InfoResponses {
 
   /** Returns the response to a command; unparsable if there is none. */
   public <T> InfoResponse<T> to(InfoCommand<T> command) {
-    if (!command.isSingleCommand()) {
+    if (!command.isValid()) {
       return new Unparsable<>(
-          "", "was not sent, because it is empty or contains control characters");
+          "", "was not sent, because it is empty or too long, or a value contains a separator");
     }
     String raw = responses.get(command.text());
     return raw == null ? new Unparsable<>("", missingReason) : command.read(raw);

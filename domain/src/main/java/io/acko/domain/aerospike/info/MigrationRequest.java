@@ -94,6 +94,6 @@ public record MigrationRequest(int value) {
 
   public AdminCommand command() {
     return new AdminCommand.SetConfig(
-        new SetConfigCommand("set-config:context=service;" + INCOMING + "=" + value));
+        SetConfigCommand.of(new GetConfigContext.Service(), INCOMING, value));
   }
 }

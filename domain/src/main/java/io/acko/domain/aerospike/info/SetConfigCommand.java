@@ -6,4 +6,29 @@ package io.acko.domain.aerospike.info;
  * <p>Given several parameters, the server applies one and still responds {@code ok}, so each
  * command has only one (8.1.2).
  */
-public record SetConfigCommand(String text) {}
+public record SetConfigCommand(InfoText command) {
+  /**
+   * Returns the command that sets a parameter. In a log sink, the name is that of a log context.
+   */
+  public static SetConfigCommand of(GetConfigContext context, String name, Object value) {
+    InfoText start =
+        switch (context) {
+          case GetConfigContext.Service _ -> InfoText.of("set-config:context=service");
+          case GetConfigContext.Network _ -> InfoText.of("set-config:context=network");
+          case GetConfigContext.Namespace(String namespace) ->
+              InfoText.of("set-config:context=namespace;namespace=%s", namespace);
+          case GetConfigContext.LogSink(int id) -> InfoText.of("log-set:id=%s", id);
+        };
+    return new SetConfigCommand(start.with(name, value));
+  }
+
+  /** Returns the command that applies an assignment such as {@code any=info} to a log sink. */
+  public static SetConfigCommand logLevel(int sink, String assignment) {
+    return new SetConfigCommand(InfoText.of("log-set:id=%s;%s", sink, assignment));
+  }
+
+  /** Returns the command without a line terminator. */
+  public String text() {
+    return command.text();
+  }
+}

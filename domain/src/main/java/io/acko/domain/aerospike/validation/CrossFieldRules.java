@@ -70,6 +70,12 @@ enum CrossFieldRules implements ConfigRule {
       "namespaces",
       "must configure at least one namespace",
       "add a namespace with a name and a storage-engine"),
+  NAME_WITH_SEPARATOR(
+      Severity.ERROR_UNLESS_RUNNING,
+      "config-name-with-separator",
+      "**.name",
+      "'{}' cannot be used as a name in info commands or backups",
+      "use letters, digits, '_' and '-'"),
   NAMESPACE_REPEATED(
       "config-namespace-repeated",
       "namespaces[*].name",

@@ -1,5 +1,7 @@
 package io.acko.domain.aerospike.validation;
 
+import io.acko.domain.aerospike.info.InfoText;
+import io.acko.domain.aerospike.info.NamespaceName;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -42,11 +44,25 @@ record NamespaceConfigRules(ConfigRuleContext context) {
   private void names() {
     Set<String> seen = new HashSet<>();
     for (ParsedConfigSection namespace : context.namespaces()) {
+      // The refill script gets each file as NAMESPACE=PATH.
+      if (!NamespaceName.isValid(namespace.labelText()) || namespace.labelText().contains("=")) {
+        reportSeparator(namespace);
+      }
+      for (ParsedConfigSection set : namespace.stanzas("set")) {
+        if (!InfoText.isValue(set.labelText())) {
+          reportSeparator(set);
+        }
+      }
       if (!seen.add(namespace.labelText())) {
         context.report(
             CrossFieldRules.NAMESPACE_REPEATED, namespace.path() + ".name", namespace.labelText());
       }
     }
+  }
+
+  private void reportSeparator(ParsedConfigSection section) {
+    context.report(
+        CrossFieldRules.NAME_WITH_SEPARATOR, section.path() + ".name", section.labelText());
   }
 
   private void replicas(ParsedConfigSection namespace) {

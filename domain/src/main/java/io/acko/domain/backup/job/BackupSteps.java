@@ -1,5 +1,6 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.aerospike.info.IndexDefinition;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.backup.job.AbsctlReport.Contents;
 import io.acko.domain.backup.job.AbsctlReport.Run;
@@ -94,10 +95,28 @@ final class BackupSteps {
     if (indexes.startsWith("ERROR")) {
       return failed("A node does not list its indexes: " + indexes);
     }
+    // A client chooses the names of indexes, and must not be able to make a restore refuse the
+    // backup.
+    List<String> restorable = new ArrayList<>();
+    for (IndexDefinition index : IndexDefinition.parseAll(indexes)) {
+      if (!index.isValid()) {
+        warnings.add(
+            "The backup lacks index %s, because a name in its definition contains a separator or a control character"
+                .formatted(BackupData.quoted(index.name())));
+      } else if (task.namespaces().contains(index.namespace())) {
+        restorable.add(index.entry());
+      }
+    }
     cleanupWarning().ifPresent(warnings::add);
     String version = facts.text("build").strip();
     BackupData data =
-        new BackupData(version, sizeBytes, namespaces, indexes, facts.checksums(), warnings);
+        new BackupData(
+            version,
+            sizeBytes,
+            namespaces,
+            String.join(";", restorable),
+            facts.checksums(),
+            warnings);
     return JobPlan.of(store.complete(task, id, data));
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.backup.job;
 
 import io.acko.domain.backup.store.StoreLayout;
 import io.acko.domain.backup.store.StoreOperation;
+import io.acko.domain.spec.RelativePath;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +17,9 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
 
   public JobPlan {
     files = Map.copyOf(files);
+    if (!files.keySet().stream().allMatch(RelativePath::isValid)) {
+      throw new IllegalArgumentException("A file of the plan is outside its directory");
+    }
   }
 
   static JobPlan next(Map<String, String> files) {

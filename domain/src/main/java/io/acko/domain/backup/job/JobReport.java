@@ -108,7 +108,7 @@ public final class JobReport {
           new JobResult.Listed(
               report.integer("completeCount").orElseThrow(),
               ids(report.list("complete")),
-              UnconfirmedBackup.parse(field(report, "unconfirmed")),
+              unconfirmed(field(report, "unconfirmed")),
               ids(report.list("kept")));
       case "Described" ->
           new JobResult.Described(
@@ -196,6 +196,13 @@ public final class JobReport {
 
   static JsonArray json(List<BackupId> ids) {
     return JsonArray.ofTexts(ids.stream().map(BackupId::text).toList());
+  }
+
+  private static Optional<UnconfirmedBackup> unconfirmed(String text) {
+    return UnconfirmedBackup.parse(text)
+        .map(
+            one ->
+                new UnconfirmedBackup(BackupId.parse(one.id().text()).orElseThrow(), one.state()));
   }
 
   static List<BackupId> ids(JsonArray json) {

@@ -12,6 +12,11 @@ import java.util.Optional;
 /** What a Job does. Each task ends with its own kind of {@link JobResult}, or fails. */
 public sealed interface JobTask {
 
+  /** Returns the namespaces whose records the Job reads or writes. */
+  default List<String> namespaces() {
+    return List.of();
+  }
+
   /** The service address of a node: its pod's DNS name, because another pod may reuse an IP. */
   record Node(String host, int port) {}
 

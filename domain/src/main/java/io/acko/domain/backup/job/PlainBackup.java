@@ -3,6 +3,7 @@ package io.acko.domain.backup.job;
 import io.acko.domain.backup.job.AbsctlConfig.Files;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RelativePath;
 import io.acko.domain.status.BackupSummary;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,10 @@ record PlainBackup(List<Files> namespaces) {
         .anyMatch(path -> path.startsWith("owner.") || path.startsWith("manifest.json"))) {
       return new Reading.Unknown<>(
           url + " is a single backup of the operator. Move its name from prefix to backupId");
+    }
+    if (paths.stream().anyMatch(path -> path.endsWith(".asb") && !RelativePath.isValid(path))) {
+      return new Reading.Unknown<>(
+          url + " lists an .asb file with an invalid path. Rename or remove the file");
     }
     List<Files> found =
         IntStream.range(0, paths.size())

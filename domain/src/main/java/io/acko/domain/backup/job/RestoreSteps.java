@@ -54,7 +54,7 @@ final class RestoreSteps {
     plan.put(
         "indexes",
         indexes(data).stream()
-            .map(index -> index.createCommand(server) + "\n")
+            .map(index -> index.createCommand(server).text() + "\n")
             .collect(Collectors.joining()));
     for (Expected one : expected(data)) {
       if (one.hasFiles()) {

@@ -149,9 +149,24 @@ public final class StoreDecisions {
   }
 
   private JobResult find(BackupId id, List<String> warnings) {
-    return data(id)
-        .<JobResult>map(data -> new JobResult.Found(data.summary(id, warnings)))
-        .orElseGet(() -> unreadable(id));
+    Optional<BackupData> data = data(id);
+    if (data.isEmpty()) {
+      return unreadable(id);
+    }
+    Optional<JobResult.Failed> invalid = checkNames(id, data.get());
+    return invalid.isPresent()
+        ? invalid.get()
+        : new JobResult.Found(data.get().summary(id, warnings));
+  }
+
+  private Optional<JobResult.Failed> checkNames(BackupId id, BackupData data) {
+    return data.invalidName()
+        .map(
+            problem ->
+                failed(
+                    FailureReason.INVALID_NAME,
+                    "The manifest of %s/%s may be forged: %s. Nothing was restored"
+                        .formatted(url, id, problem)));
   }
 
   /** Returns what the manifest of a backup says of its data; empty unless it is readable. */
@@ -169,6 +184,11 @@ public final class StoreDecisions {
     Optional<BackupData> data = data(id);
     if (data.isEmpty()) {
       return Optional.of(unreadable(id));
+    }
+    // The manifest may have been replaced since an earlier Job found the backup.
+    Optional<JobResult.Failed> invalid = checkNames(id, data.get());
+    if (invalid.isPresent()) {
+      return invalid;
     }
     Map<String, String> expected = data.get().checksums();
     SortedSet<String> files = new TreeSet<>(expected.keySet());

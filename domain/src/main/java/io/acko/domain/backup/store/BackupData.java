@@ -1,9 +1,16 @@
 package io.acko.domain.backup.store;
 
+import io.acko.domain.aerospike.info.IndexDefinition;
+import io.acko.domain.aerospike.info.NamespaceName;
 import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.spec.RelativePath;
 import io.acko.domain.status.BackupSummary;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -22,6 +29,8 @@ public record BackupData(
     String indexes,
     SortedMap<String, String> checksums,
     List<String> warnings) {
+  /** A message has to fit into the termination message of a container. */
+  private static final int MAX_QUOTED_LENGTH = 64;
 
   /**
    * The counts of one namespace.
@@ -57,5 +66,40 @@ public record BackupData(
             .map(one -> new BackupSummary.Namespace(one.name(), one.records(), one.dataBytes()))
             .toList(),
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
+  }
+
+  /**
+   * Describes the first name that a restore must not use; empty if there is none. The checksum of a
+   * manifest does not protect the names, because a forger can compute it.
+   */
+  public Optional<String> invalidName() {
+    List<String> names = namespaces.stream().map(Namespace::name).toList();
+    for (String name : names) {
+      if (!NamespaceName.isValid(name) || Collections.frequency(names, name) > 1) {
+        return Optional.of("the name of namespace " + quoted(name) + " is invalid or repeated");
+      }
+    }
+    for (IndexDefinition index : IndexDefinition.parseAll(indexes)) {
+      if (!index.isValid()) {
+        return Optional.of("the definition of index " + quoted(index.name()) + " is invalid");
+      }
+      if (!names.contains(index.namespace())) {
+        return Optional.of(
+            "index " + quoted(index.name()) + " belongs to no namespace of the backup");
+      }
+    }
+    return checksums.keySet().stream()
+        .filter(
+            file ->
+                !RelativePath.isValid(file)
+                    || names.stream().noneMatch(name -> file.startsWith(name + "/")))
+        .findFirst()
+        .map(file -> "file " + quoted(file) + " belongs to no namespace of the backup");
+  }
+
+  /** Returns a name for a message: shortened, in quotes, and with line breaks escaped. */
+  public static String quoted(String name) {
+    return JsonPrinter.print(
+        JsonValue.of(name.substring(0, Math.min(name.length(), MAX_QUOTED_LENGTH))));
   }
 }

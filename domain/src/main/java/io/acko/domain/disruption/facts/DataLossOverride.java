@@ -5,6 +5,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ShellWord;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -95,7 +96,8 @@ public record DataLossOverride(
     Set<String> all = new TreeSet<>(covered());
     all.addAll(namespaces);
     return "kubectl annotate --overwrite -n %s asc %s %s=%s"
-        .formatted(cluster.namespace(), cluster.name(), ANNOTATION, value(all, changeId));
+        .formatted(
+            cluster.namespace(), cluster.name(), ANNOTATION, ShellWord.of(value(all, changeId)));
   }
 
   /** Returns the message fragment that explains how to accept the loss of these namespaces. */

@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ShellWord;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
@@ -69,7 +70,7 @@ final class DeletedPvcProblems {
     // Without the UID of the old PVC, the volume is reserved for the next one of the same name.
     String patch =
         "kubectl patch pv %s -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\",\"claimRef\":{\"uid\":null}}}'"
-            .formatted(pvc.volumeName().orElseThrow());
+            .formatted(ShellWord.of(pvc.volumeName().orElseThrow()));
     return "take a backup; then, to give the volume to the next PVC, run %s and kubectl delete pod %s -n %s"
         .formatted(patch, pvc.pod(), observed.resource().key().namespace());
   }

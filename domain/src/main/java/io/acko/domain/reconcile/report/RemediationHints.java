@@ -124,6 +124,8 @@ public final class RemediationHints {
           "Correct the credentials, the bucket's permissions or the ownership of the volume.";
       case BUCKET_NOT_FOUND -> "Create the bucket, or check its name, the region and the endpoint.";
       case BACKUP_NOT_FOUND -> "Check the location of the backup.";
+      case INVALID_NAME ->
+          "If the name is in a manifest, check who can write to the store, and restore another backup. Otherwise move the records to a namespace with an ordinary name.";
       case BACKUP_DAMAGED ->
           "Repair the file from a copy, or restore another backup by its ID, which acko backup list shows.";
       case NAMESPACE_NOT_FOUND -> "Add the namespace to the cluster's spec.aerospikeConfig.";

@@ -1,6 +1,5 @@
 package io.acko.domain.state.dynamicconfig;
 
-import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.status.DynamicConfigRollout;
@@ -63,7 +62,7 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> a
    * one.
    */
   private static Optional<DynamicSetting> setting(Map.Entry<String, String> value) {
-    return DynamicSetting.of(new SetConfigCommand(value.getKey() + value.getValue()))
+    return DynamicSetting.parse(value.getKey() + value.getValue())
         .filter(setting -> !setting.name().equals(ReplicationFactors.NAME));
   }
 

@@ -199,8 +199,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   private static Optional<DynamicSetting> limit(
       ServerConfig config, String name, int serverDefault) {
     int value = number(config.document().flatMap(one -> one.text("service", name)), serverDefault);
-    return DynamicSetting.of(
-            new SetConfigCommand("set-config:context=service;" + name + "=" + value))
+    return DynamicSetting.of(SetConfigCommand.of(new GetConfigContext.Service(), name, value))
         .filter(_ -> value > 0);
   }
 

@@ -29,19 +29,24 @@ import java.util.stream.Stream;
 public record DynamicSetting(
     GetConfigContext context, String commandPrefix, String name, String value) {
   private static final Pattern COMMAND =
-      Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;=]+);)?([^;=]+)=)([^;=]+)");
+      Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;]+);)?([^;=]+)=)([^;]+)");
   private static final Pattern LOG_COMMAND = Pattern.compile("(log-set:id=(\\d{1,4});)([\\w=,-]+)");
   private static final String ENGINE = "storage-engine.";
   private static final String GEO = "geo2dsphere-within";
 
   /** Parses a command; empty if it cannot be read back, as for the settings of a set. */
   public static Optional<DynamicSetting> of(SetConfigCommand command) {
-    Matcher log = LOG_COMMAND.matcher(command.text());
+    return command.command().isValid() ? parse(command.text()) : Optional.empty();
+  }
+
+  /** Parses the text of a command, as the status records it for a rollback. */
+  static Optional<DynamicSetting> parse(String text) {
+    Matcher log = LOG_COMMAND.matcher(text);
     if (log.matches()) {
       GetConfigContext sink = new GetConfigContext.LogSink(Integer.parseInt(log.group(2)));
       return Optional.of(new DynamicSetting(sink, log.group(1), "context", log.group(3)));
     }
-    Matcher match = COMMAND.matcher(command.text());
+    Matcher match = COMMAND.matcher(text);
     return match.matches()
         ? context(match.group(2), Optional.ofNullable(match.group(3)))
             .map(
@@ -98,12 +103,11 @@ public record DynamicSetting(
 
   /** Returns the commands that set the value, in order. */
   public List<AdminCommand> commands() {
-    return (context instanceof GetConfigContext.LogSink
-            ? Arrays.stream(value.split(",", -1))
-            : Stream.of(value))
-        .<AdminCommand>map(
-            one -> new AdminCommand.SetConfig(new SetConfigCommand(commandPrefix + one)))
-        .toList();
+    Stream<SetConfigCommand> changes =
+        context instanceof GetConfigContext.LogSink(int id)
+            ? Arrays.stream(value.split(",", -1)).map(one -> SetConfigCommand.logLevel(id, one))
+            : Stream.of(SetConfigCommand.of(context, name, value));
+    return changes.<AdminCommand>map(AdminCommand.SetConfig::new).toList();
   }
 
   /** Returns the path in ACKO's format, such as {@code namespaces.test.default-ttl}. */

@@ -6,6 +6,7 @@ import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
@@ -118,7 +119,6 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   }
 
   private static SetConfigCommand command(String namespace, int factor) {
-    return new SetConfigCommand(
-        "set-config:context=namespace;namespace=" + namespace + ";" + NAME + "=" + factor);
+    return SetConfigCommand.of(new GetConfigContext.Namespace(namespace), NAME, factor);
   }
 }

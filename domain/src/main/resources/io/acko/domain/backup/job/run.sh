@@ -1,6 +1,7 @@
 # The start of every script of a Job (ADR 0082). It needs only POSIX sh and BusyBox.
 # Scripts write what they observe to facts/, and do what the operator's image wrote to plan/.
-set -eu
+# Without -f, a namespace named * would be replaced with the names of files.
+set -euf
 export LC_ALL=C HOME="$SCRATCH" TMPDIR="$SCRATCH"
 cd "$SCRATCH"
 mkdir -p facts

@@ -13,6 +13,7 @@ import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
@@ -108,7 +109,8 @@ class ConfigDiffTest {
     ConfigChangeSet found = between(TestConfig.BASE, namespace("{replication-factor: 3}"));
     assertThat(found.impact()).isEqualTo(ChangeImpact.DYNAMIC);
     assertThat(found.requiresAllNodes()).isTrue();
-    assertThat(found.followUpCommands()).containsExactly(new SetConfigCommand("recluster:"));
+    assertThat(found.followUpCommands())
+        .containsExactly(new SetConfigCommand(InfoText.of("recluster:")));
     assertThat(commands(found))
         .containsExactly("set-config:context=namespace;namespace=test;replication-factor=3");
     assertThat(between(TestConfig.BASE, namespace("{migrate-order: 2}")).requiresAllNodes())

@@ -28,7 +28,8 @@ class CommandTextTest {
             InfoCommands.getConfig(new Namespace("test")),
             "get-config:context=namespace;namespace=test"),
         Arguments.of(
-            InfoCommands.change(new SetConfigCommand("set-config:context=service;a=1")),
+            InfoCommands.change(
+                new SetConfigCommand(InfoText.of("set-config:context=service;a=1"))),
             "set-config:context=service;a=1"),
         Arguments.of(
             InfoCommands.tipClear(

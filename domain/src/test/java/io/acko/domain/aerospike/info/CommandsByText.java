@@ -10,7 +10,7 @@ final class CommandsByText {
   private CommandsByText() {}
 
   static InfoCommand<?> of(String text) {
-    return own(text).orElseGet(() -> new InfoCommand<>(text, Reading.Known::new));
+    return own(text).orElseGet(() -> new InfoCommand<>(InfoText.of(text), Reading.Known::new));
   }
 
   /** Returns whether the operator has a typed command with this text. */
@@ -50,7 +50,7 @@ final class CommandsByText {
       case "namespace" -> Optional.of(InfoCommands.namespace("test"));
       case "get-config" -> Optional.of(InfoCommands.getConfig(new Service()));
       case "set-config", "log-set", "set-log" ->
-          Optional.of(InfoCommands.change(new SetConfigCommand(text)));
+          Optional.of(InfoCommands.change(new SetConfigCommand(InfoText.of(text))));
       case "tip-clear" -> Optional.of(InfoCommands.tipClear(List.of()));
 
       default -> throw new IllegalArgumentException(text);

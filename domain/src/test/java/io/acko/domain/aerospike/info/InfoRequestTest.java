@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class InfoRequestTest {
   private static final InfoCommand<Long> REBALANCE_GENERATION =
-      new InfoCommand<>("rebalance-generation", InfoValueParser::generation);
+      new InfoCommand<>(InfoText.of("rebalance-generation"), InfoValueParser::generation);
   private static final InfoRequest REQUEST =
       InfoRequest.of(NODE, PARTITION_GENERATION, REBALANCE_GENERATION, BUILD);
   private static final List<String> LINES =
@@ -105,7 +105,7 @@ class InfoRequestTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "a\nrecluster:", "a\r", "a\tb", "a\u0000"})
   void doesNotSendMalformedCommand(String text) {
-    InfoCommand<OkResponse> odd = InfoCommands.change(new SetConfigCommand(text));
+    InfoCommand<OkResponse> odd = InfoCommands.change(new SetConfigCommand(InfoText.of(text)));
     assertThat(InfoRequest.of(odd).body()).isEmpty();
     InfoRequest both = InfoRequest.of(odd, NODE);
     assertThat(both.body()).isEqualTo("node\n");

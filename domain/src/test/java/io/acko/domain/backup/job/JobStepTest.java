@@ -3,9 +3,15 @@ package io.acko.domain.backup.job;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.HostileText;
 import io.acko.domain.backup.store.BackupHistory;
 import io.acko.domain.backup.store.BackupOrigin;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupJobSettings;
@@ -245,5 +251,75 @@ class JobStepTest {
 
     assertThat(run(JobStep.JUDGE_RESTORE, backUpAndRestore(ExistingRecords.FAIL)).report())
         .isEqualTo("JobFailed absctl read 0 of the 1 UDFs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "indexname=a, indexname=a\\ntruncate-namespace::namespace=other",
+    "indexname=a, indexname=a\\nrecluster:",
+    "indexname=a, indexname=a:namespace=other",
+    "indexname=a, indexname=a:indexname=b",
+    "ns=test, ns=other",
+    "test/0, test/../../0",
+    "test/0, other/0",
+    "test, 'test,other'"
+  })
+  void forgedManifestFailsPermanentlyAndPlansNothing(String original, String forged) {
+    JobTask restore = backUpAndRestore(ExistingRecords.KEEP);
+    String path = "manifests/" + SampleJobs.ID + "/manifest.json";
+    JsonObject manifest =
+        JsonParser.parse(facts.getOrDefault(path, "").replace(original, forged))
+            .orElseThrow()
+            .asMap()
+            .without("checksum");
+    facts.put(
+        path, JsonPrinter.print(manifest.with("checksum", JsonValue.of(JsonDigest.of(manifest)))));
+
+    for (JobPlan plan :
+        List.of(
+            run(JobStep.FIND_BACKUP, new JobTask.Find(Optional.of(SampleJobs.ID))),
+            run(JobStep.PLAN_RESTORE, restore))) {
+      assertThat(plan.files()).isEmpty();
+      assertThat(plan.report()).startsWith("InvalidName").hasLineCount(1);
+      JobResult.Failed failed =
+          (JobResult.Failed) JobReport.parseFailure(plan.report()).orElseThrow();
+      assertThat(failed.failure().kind()).isEqualTo(FailureKind.PERMANENT);
+    }
+  }
+
+  @Test
+  void indexNameFromAClientNeitherInjectsNorPreventsARestore() {
+    for (String name : HostileText.ALL) {
+      facts.put("listing", "");
+      facts.put("indexes", "ns=test:indexname=" + name + ":bin=v:type=numeric");
+      JobPlan plan = run(JobStep.PLAN_RESTORE, backUpAndRestore(ExistingRecords.KEEP));
+      assertThat(plan.failed()).as(name).isFalse();
+      assertThat(plan.files().get("indexes")).matches("(sindex-create:namespace=test;.*\n)?");
+    }
+  }
+
+  @Test
+  void backupWarnsOfAnIndexThatItLeavesOut() {
+    facts.put("indexes", "ns=test:indexname=a\tb:bin=v:type=numeric");
+    assertThat(run(JobStep.JUDGE_BACKUP, BACKUP).files().get("result")).contains("lacks index");
+  }
+
+  @Test
+  void setNameStaysOneValueInTheConfigurationOfAbsctl() {
+    for (String set : HostileText.ALL) {
+      JobTask.Restore task =
+          new JobTask.Restore(
+              SampleJobs.ID, SERVERS, List.of("test"), List.of(set), ExistingRecords.KEEP);
+      String config =
+          new AbsctlConfig(request(SampleJobs.PVC, task), "", SERVERS)
+              .restore(
+                  AbsctlConfig.Files.of(SampleJobs.ID, "test"),
+                  task,
+                  /* withIndexes= */ false,
+                  /* withUdfs= */ false);
+      String options = config.lines().toList().getLast().substring("restore: ".length());
+      assertThat(JsonParser.parse(options).orElseThrow().asMap().list("set-list").texts())
+          .containsExactly(set);
+    }
   }
 }

@@ -15,6 +15,7 @@ import io.acko.domain.aerospike.info.AdminCommandOutcome.Rejected;
 import io.acko.domain.aerospike.info.AdminCommandOutcome.Unknown;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.InfoErrorCode;
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.io.IOException;
@@ -30,7 +31,8 @@ import org.junit.jupiter.api.Test;
 class InfoProtocolCommanderTest {
   private static final Duration WITHIN = Duration.ofMillis(700);
   private static final AdminCommand CHANGE =
-      new SetConfig(new SetConfigCommand("set-config:context=service;migrate-threads=2"));
+      new SetConfig(
+          new SetConfigCommand(InfoText.of("set-config:context=service;migrate-threads=2")));
 
   private final AerospikeCommander control = new InfoProtocolCommander();
   private final WireServers servers = new WireServers();
@@ -97,7 +99,7 @@ class InfoProtocolCommanderTest {
     for (AdminCommand order :
         List.of(
             CHANGE,
-            new SetConfig(new SetConfigCommand("log-set:id=0;config=debug")),
+            new SetConfig(new SetConfigCommand(InfoText.of("log-set:id=0;config=debug"))),
             new TipClear(
                 List.of(new HostAndPort("demo-0-2.demo", 3002), new HostAndPort("10.0.0.3", 3002))),
             new AlumniReset(),

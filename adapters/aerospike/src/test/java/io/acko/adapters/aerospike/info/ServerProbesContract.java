@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.nio.file.Files;
@@ -72,7 +73,8 @@ abstract class ServerProbesContract<C extends ThreeNodeCluster> {
   }
 
   private static void set(List<AerospikeEndpoint> servers, String setting) {
-    SetConfigCommand command = new SetConfigCommand("set-config:context=service;" + setting);
+    SetConfigCommand command =
+        new SetConfigCommand(InfoText.of("set-config:context=service;" + setting));
     new InfoProtocolCommander().execute(servers, new AdminCommand.SetConfig(command), LONGEST);
   }
 }

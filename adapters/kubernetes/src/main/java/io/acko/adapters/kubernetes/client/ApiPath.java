@@ -6,12 +6,15 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.RelativePath;
 import io.acko.domain.spec.Uid;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** The URL path of a Kubernetes resource or collection. */
 public record ApiPath(String text) {
+  /** No object that the operator uses can have a space in its name. */
+  private static final String NO_SUCH_NAME = "invalid%20name";
 
   public static ApiPath of(ClusterKey key) {
     return of(key, new ObjectNames(key).self());
@@ -32,7 +35,7 @@ public record ApiPath(String text) {
   }
 
   public static ApiPath collection(String namespace, String apiVersion, String plural) {
-    return new ApiPath(root(apiVersion) + "/namespaces/" + encoded(namespace) + "/" + plural);
+    return new ApiPath(root(apiVersion) + "/namespaces/" + segment(namespace) + "/" + plural);
   }
 
   public static ApiPath collection(String namespace, BackupKind kind) {
@@ -60,11 +63,19 @@ public record ApiPath(String text) {
   }
 
   public ApiPath below(String part) {
-    return new ApiPath(text + "/" + encoded(part));
+    return new ApiPath(text + "/" + segment(part));
   }
 
   public ApiPath with(String parameter, String value) {
     return new ApiPath(text + (text.contains("?") ? "&" : "?") + parameter + "=" + encoded(value));
+  }
+
+  /**
+   * Encoding is not enough: the API server decodes a slash before it routes a request, and an empty
+   * name would address the whole collection. No object has such a name, so the request finds none.
+   */
+  private static String segment(String name) {
+    return RelativePath.isSegment(name) ? encoded(name) : NO_SUCH_NAME;
   }
 
   private static String encoded(String part) {
