@@ -33,7 +33,7 @@ crds:
 
 rbac:
   # -- Lets the built-in roles `edit` and `admin` write clusters, backups, restores and schedules, which grants more than creating pods (see `SECURITY.md`).
-  # If `false`, bind the chart's ClusterRole whose name ends in `-edit` to the users that you choose.
+  # If `false`, give a team access with two RoleBindings in its namespace, to the chart's ClusterRoles whose names end in `-edit` and `-view`. A ClusterRoleBinding would also let the team write templates.
   aggregateToEditAndAdmin: true
 
 serviceAccount:

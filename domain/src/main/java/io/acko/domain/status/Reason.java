@@ -574,7 +574,7 @@ public enum Reason implements ApiEnum {
       "CRDNotInstalled",
       Category.OPTIONAL_OBJECT,
       "the spec needs a Cilium or Prometheus Operator CRD that is not installed",
-      "install the CRD named in the message, or disable the feature"),
+      "install the CRD named in the message. Otherwise disable the monitoring object, or set spec.networkPolicyConfig.type to kubernetes"),
   MONITORING_FAILED(
       "MonitoringFailed",
       Category.OPTIONAL_OBJECT,

@@ -17,7 +17,7 @@ enum ConfigSyntaxRules implements ConfigRule {
   REQUIRES_NEWER_SERVER(
       "config-not-yet-known",
       "'{}' is not supported by Aerospike {}",
-      "remove it, or use version {} or later"),
+      "upgrade to version {} or later, or remove it"),
   DEPRECATED(
       Severity.WARNING,
       "config-deprecated",
@@ -58,10 +58,9 @@ enum ConfigSyntaxRules implements ConfigRule {
       Severity.WARNING,
       "config-left-to-server",
       "**",
-      "'{}' is passed to the newer server unchecked, but Aerospike {} rejects it: {}. If the newer "
-          + "server does too, the preflight stops the change; in a new cluster or with the preflight "
-          + "off, pods fail to start",
-      "unless the newer server's configuration reference lists it: {}"),
+      "'{}' is not valid in Aerospike {}, the release that the operator checks against: {}. The image may be newer, so its server decides. "
+          + "If that server rejects the setting, the preflight stops the change. In a new cluster, or with the preflight off, the pods then fail to start",
+      "keep it only if the documentation of your server lists it. Otherwise: {}"),
   SECTION_TYPE("config-section-type", "**.type", "{}", "use {}"),
   NOT_A_LIST("config-no-list", "must be a list of {}", "use one list item with a name for each {}"),
   SECTION_NAME(
