@@ -145,8 +145,10 @@ done <<< "$(cat "${source_file%/*}/__NODE_ADDRESSES_KEY__" 2>/dev/null || true)"
 addresses_file=/advertised/addresses
 operator_timeout=__TIMEOUT_SECONDS__
 awaited="(^|$edge)(MY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT))($|$edge)"
+# Others can annotate the pod too. Any other pair could replace any part of the configuration.
+valid_pair='^MY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)=[0-9A-Za-z.:-]+$'
 unfilled=$text
-addresses=""
+report=$hash
 while [[ "$text" =~ $awaited ]]; do
   if [ ! -d "${addresses_file%/*}" ]; then
     echo "aerospike-init: this pod predates its configuration; delete the pod" >&2
@@ -155,8 +157,12 @@ while [[ "$text" =~ $awaited ]]; do
   addresses=$(cat "$addresses_file" 2>/dev/null || true)
   if [ -z "$addresses" ] && ((SECONDS >= operator_timeout)); then addresses=$recorded; fi
   text=$unfilled
-  for pair in $addresses; do
+  report=$hash
+  read -ra offered <<< "$addresses"
+  for pair in "${offered[@]}"; do
+    [[ $pair =~ $valid_pair ]] || continue
     fill "${pair%%=*}" "${pair#*=}"
+    report+=" $pair"
   done
   if [[ "$text" =~ $awaited ]]; then
     echo "aerospike-init: waiting for the operator to provide ${BASH_REMATCH[2]}," \
@@ -166,7 +172,5 @@ while [[ "$text" =~ $awaited ]]; do
 done
 printf '%s\n' "$text" > "$target_file"
 # The operator reads this from the pod status. A failure here must not block the server.
-report=$hash
-for pair in $addresses; do report+=" $pair"; done
 printf '%s' "$report" > /dev/termination-log || true
 echo "aerospike-init: wrote $target_file"

@@ -65,6 +65,8 @@ may_start_unattended() {
 # empty NAME METHOD[,unlessUsed]
 empty() {
   local path=$volumes/$1
+  # The name comes from an annotation, and must not lead out of the directory of the volumes.
+  [[ $1 =~ ^[a-z0-9-]+$ ]] || fail "'$1' is not the name of a volume"
   [ -e "$path" ] || fail "volume $1 is not mounted"
   if [[ $2 == *,unlessUsed ]]; then
     local result=0

@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.HostileText;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
@@ -80,6 +81,16 @@ class ExporterTest {
     JsonObject exporter = container(Doc.of("{enabled: true}").with("metricLabels", labels));
     assertThat(variable(exporter, "METRIC_LABELS"))
         .isEqualTo("env=\"prod\",odd=\"a\\\"b\\\\c$$(AS_PORT)\",zone=\"eu 1\"");
+  }
+
+  @Test
+  void labelNeitherClosesItsQuotesNorNamesAVariable() {
+    String plainOrEscaped = "[^\"\\\\$]|\\\\[\"\\\\]|\\$\\$";
+    for (String text : HostileText.ALL) {
+      JsonObject labels = JsonObject.of("team", "a" + text);
+      JsonObject exporter = container(Doc.of("{enabled: true}").with("metricLabels", labels));
+      assertThat(variable(exporter, "METRIC_LABELS")).matches("team=\"(" + plainOrEscaped + ")*\"");
+    }
   }
 
   @Test

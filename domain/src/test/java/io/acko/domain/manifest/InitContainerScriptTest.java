@@ -104,6 +104,17 @@ class InitContainerScriptTest {
   }
 
   @Test
+  void annotationSetsNothingButAddresses() throws IOException, InterruptedException {
+    Files.writeString(
+        directory.resolve("addresses"),
+        "2=1 r.*r=x MY_ACCESS_ADDRESS=} MY_ACCESS_ADDRESS= MY_ACCESS_ADDRESS=db.example");
+
+    assertThat(filledIn("replication-factor 2\na MY_ACCESS_ADDRESS\n", Map.of()))
+        .isEqualTo("replication-factor 2\na db.example\n");
+    assertThat(directory.resolve("termination-log")).content().containsOnlyOnce("=");
+  }
+
+  @Test
   void usesIpv4AddressesInDualStackCluster() throws IOException, InterruptedException {
     Map<String, String> pod =
         Map.of(

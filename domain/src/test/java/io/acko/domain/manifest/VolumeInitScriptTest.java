@@ -57,6 +57,16 @@ class VolumeInitScriptTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", ".", "..", "data/.."})
+  void refusesAPathAsTheNameOfAVolume(String name) throws IOException, InterruptedException {
+    order("prepare 1 " + name + "=deleteFiles");
+
+    assertThat(run("prepare").output()).contains("is not the name of a volume");
+
+    assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
+  }
+
   @Test
   void erasesOncePerPod() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
