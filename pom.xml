@@ -84,6 +84,7 @@
 
     <fabric8.version>8.0.0</fabric8.version>
     <aerospike.version>8.0.0</aerospike.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -174,6 +175,11 @@
         <groupId>com.google.inject</groupId>
         <artifactId>guice</artifactId>
         <version>${guice.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
         <groupId>com.samskivert</groupId>

@@ -7,6 +7,7 @@ import io.acko.domain.backup.job.JobPlan;
 import io.acko.domain.backup.job.JobStep;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,16 +36,22 @@ public final class JobStepCommand {
       return 2;
     }
     try {
-      JobPlan plan = JobStep.run(step, environment, read(Path.of(scratch, "facts")), now);
+      JobPlan plan =
+          JobStep.run(
+              step,
+              environment,
+              read(Path.of(scratch, "facts")),
+              new ScratchFileHeads(Path.of(scratch, "heads"))::read,
+              now);
       for (Map.Entry<String, String> file : plan.files().entrySet()) {
         Path path = Path.of(scratch, "plan", file.getKey());
         Files.createDirectories(path.getParent());
-        Files.writeString(path, file.getValue());
+        Files.writeString(path, file.getValue(), JobPlan.charset(file.getKey()));
       }
       Files.writeString(Path.of(report), plan.report());
       log.println(SafeText.escape(plan.report()));
       return plan.failed() ? 1 : 0;
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       log.println("Cannot use the Job's scratch volume: " + SafeText.oneLine(e.toString()));
       return 1;
     }

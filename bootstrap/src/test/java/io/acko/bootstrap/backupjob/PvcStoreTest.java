@@ -37,6 +37,19 @@ class PvcStoreTest extends StoreContract {
   }
 
   @Test
+  void fetchesOnlyTheHeadsThatMayHoldDefinitions() throws Exception {
+    runner.shell(
+        "mkdir -p %s; cd %1$s; mkdir test cache; touch test/0.asb test/metadata_0.asb; seq -f cache/%%g.asb 10 26 | xargs touch"
+            .formatted(remote("")));
+
+    restore(BackupId.PLAIN);
+
+    assertThat(runner.shell("cat pod*/scratch/facts/heads"))
+        .hasLineCount(17)
+        .endsWith("cache/25.asb\ntest/metadata_0.asb");
+  }
+
+  @Test
   void confirmationIsWrittenToTheStore() throws Exception {
     BackupId good = backUp("nightly", 1).id();
     runner.variables.putAll(Map.of("SCANNED", "1", "READ", "1"));

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -237,17 +238,64 @@ class RealAbsctlTest {
         .isEqualTo(restored(1000, 0, 0));
   }
 
-  @Test
-  void restoresPlainFiles() throws Exception {
-    load(10, Duration.ofDays(1), "* i test items by-n N 1 n N\n");
-    runner.shell("bin/absctl backup -n test -d volume/old -h 127.0.0.1:" + port);
+  /** In the last case the definitions precede the records, in a file that exceeds its head. */
+  @ParameterizedTest
+  @CsvSource({
+    "-d volume/old, 10",
+    "-z ZSTD -d volume/test, 10",
+    "-z ZSTD -o volume/test/all.asb, 60000"
+  })
+  void restoresPlainFiles(String output, int records) throws Exception {
+    load(
+        records,
+        Duration.ofDays(1),
+        "* i test items by-n N 1 n N\n* i test  nested L 1 m S kiEB\n");
+    String notUtf8 = Base64.getEncoder().encodeToString(new byte[] {'-', '-', (byte) 0xff});
+    info("udf-put:filename=one.lua;content-len=4;content=" + notUtf8);
+    await().untilAsserted(() -> assertThat(info("udf-list")).contains("one.lua"));
     runner.shell(
-        "mkdir volume/cache; printf 'Version 3.1\\n# namespace cache\\n# first-file\\n' >volume/cache/a.asb");
+        "mkdir volume/test; bin/absctl backup -n test " + output + " -h 127.0.0.1:" + port);
+    writePlainFile("cache", "");
     replaceServer(120);
 
-    assertThat(run(SampleJobs.restore(BackupId.PLAIN, nodes(), info("cluster-stable"), false)))
-        .isEqualTo(restored(10, 0, 0));
-    assertThat(info("sindex-list:")).contains("indexname=by-n");
+    assertThat(restorePlainFiles()).isEqualTo(restored(records, 0, 0));
+    assertThat(info("sindex-list:b64=true")).contains("indexname=by-n", "context=kiEB");
+    assertThat(info("udf-get:filename=one.lua")).contains("content=" + notUtf8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"* u L %s.lua 8 return 1\n", "* i cache items %s N 1 n N\n"})
+  void forgedFileRunsNoCommand(String entry) throws Exception {
+    String forged = entry.replace("%s", "a\\\ntruncate-namespace:namespace=test\\\nb");
+    String record = "+ n cache\n+ d " + "A".repeat(27) + "=\n+ g 1\n+ t 0\n+ b 1\n- I n 1\n";
+    load(10, Duration.ofDays(1), "");
+    writePlainFile("test", "");
+
+    writePlainFile("cache", forged + record);
+    assertThat(failure(restorePlainFiles())).startsWith("PERMANENT InvalidName");
+    assertThat(info("namespace/cache")).contains(";master_objects=0;");
+
+    // Behind a record, only absctl sees the entry.
+    writePlainFile("cache", record + forged);
+    assertThat(failure(restorePlainFiles())).contains("0 of the 1");
+    assertThat(info("namespace/test")).contains(";truncate_lut=0;", ";master_objects=10;");
+
+    // The same file does erase the other namespace if absctl restores all of it.
+    runner.shell(
+        "timeout -s KILL 20 bin/absctl restore -n cache -d volume/cache --retry-max-attempts 1 -h 127.0.0.1:%d || true"
+            .formatted(port));
+    await().untilAsserted(() -> assertThat(info("namespace/test")).contains(";master_objects=0;"));
+  }
+
+  private void writePlainFile(String namespace, String entries) throws Exception {
+    Path directory = Files.createDirectories(runner.volume().resolve(namespace));
+    Files.writeString(
+        directory.resolve("a.asb"),
+        "Version 3.1\n# namespace " + namespace + "\n# first-file\n" + entries);
+  }
+
+  private JobResult restorePlainFiles() throws Exception {
+    return run(SampleJobs.restore(BackupId.PLAIN, nodes(), info("cluster-stable"), false));
   }
 
   @Test

@@ -31,6 +31,12 @@ final class AbsctlConfig {
     static Files of(BackupId backup, String namespace) {
       return new Files(namespace, backup + "/" + namespace, true);
     }
+
+    /** Returns whether a path, relative to the prefix, is directly in the directory. */
+    boolean contains(String path) {
+      String parent = path.substring(0, path.lastIndexOf('/') + 1);
+      return parent.equals(directory) || parent.equals(directory + "/");
+    }
   }
 
   /**
@@ -51,7 +57,23 @@ final class AbsctlConfig {
     return text("restore", files, JsonObject.build().put("validate", true));
   }
 
-  String restore(Files files, JobTask.Restore task, boolean withIndexes, boolean withUdfs) {
+  /** Restores the checked UDFs and indexes that the plan holds for a namespace. */
+  String definitions(String namespace) {
+    JsonObject options =
+        JsonObject.build()
+            .put("namespace", namespace)
+            .put("input-file", "plan/" + JobPlan.asbFile(namespace))
+            .put("parallel", 1)
+            .put("retry-max-attempts", WRITE_ATTEMPTS)
+            .build();
+    return common() + line("restore", options);
+  }
+
+  /**
+   * Restores only records, because absctl copies the names of UDFs and indexes into info commands
+   * unchecked.
+   */
+  String restore(Files files, JobTask.Restore task) {
     boolean overwrite = task.existingRecords() == RestoreSpec.ExistingRecords.OVERWRITE;
     return text(
         "restore",
@@ -60,8 +82,8 @@ final class AbsctlConfig {
             .put("no-generation", true)
             .put("retry-max-attempts", WRITE_ATTEMPTS)
             .put(overwrite ? "replace" : "unique", true)
-            .put("no-indexes", !withIndexes)
-            .put("no-udfs", !withUdfs)
+            .put("no-indexes", true)
+            .put("no-udfs", true)
             .putUnlessEmpty("set-list", JsonArray.ofTexts(task.sets())));
   }
 
@@ -77,11 +99,15 @@ final class AbsctlConfig {
     String directory = root.isEmpty() ? files.directory() : root + "/" + files.directory();
     options.put("namespace", files.namespace());
     options.put("directory", directory.isEmpty() ? "/" : directory);
-    return line("app", JsonObject.of("log-json", JsonValue.of(true)))
-        + line("cluster", JsonObject.of("seeds", JobRequest.addresses(servers)))
+    return common()
         + line("compression", JsonObject.of("compress", files.compressed() ? "ZSTD" : "NONE"))
         + line(command, options.build())
         + store();
+  }
+
+  private String common() {
+    return line("app", JsonObject.of("log-json", JsonValue.of(true)))
+        + line("cluster", JsonObject.of("seeds", JobRequest.addresses(servers)));
   }
 
   /** Comes last, because {@code absctl.sh} appends the account and its key to the Azure section. */

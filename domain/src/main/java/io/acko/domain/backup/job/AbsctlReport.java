@@ -13,6 +13,7 @@ record AbsctlReport(JsonObject fields) {
   enum Run {
     BACKUP("backup", "files-written", "bytes-written", "s-index-read"),
     VALIDATION("validation", "s-index-read"),
+    DEFINITIONS("definitions", "s-index-read"),
     RESTORE(
         "restore",
         "inserted-records",
@@ -71,7 +72,7 @@ record AbsctlReport(JsonObject fields) {
     return count("udf-read");
   }
 
-  /** Returns what a backup or a validation has read. */
+  /** Returns what a backup, a validation or a restore of definitions has read. */
   Contents contents() {
     return new Contents(records(), count("s-index-read"), udfs());
   }

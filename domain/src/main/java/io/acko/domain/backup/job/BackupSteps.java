@@ -13,11 +13,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What the Job of a backup decides before and after absctl has run. */
 final class BackupSteps {
   /** How {@code back-up.sh} notes a bin in the sample that absctl could not read. */
   private static final String NIL_BIN = "- N";
+
+  /** A name in the answer to {@code udf-list}. */
+  private static final Pattern UDF_NAME = Pattern.compile("filename=([^;]*),hash=");
 
   private final JobRequest request;
   private final JobTask.Backup task;
@@ -107,6 +111,7 @@ final class BackupSteps {
         restorable.add(index.entry());
       }
     }
+    udfWarning().ifPresent(warnings::add);
     cleanupWarning().ifPresent(warnings::add);
     String version = facts.text("build").strip();
     BackupData data =
@@ -147,6 +152,20 @@ final class BackupSteps {
     return Optional.of(
         "The backup lacks at least %d bins of namespace %s, because absctl cannot read objects that a client serialized"
             .formatted(dropped, namespace));
+  }
+
+  /** A client chooses the names of UDFs, and absctl cannot leave a single one out. */
+  private Optional<String> udfWarning() {
+    return UDF_NAME
+        .matcher(facts.text("udfs"))
+        .results()
+        .map(match -> match.group(1))
+        .filter(name -> !AsbDefinition.Udf.isValidName(name))
+        .findFirst()
+        .map(
+            name ->
+                "A restore will refuse the name of UDF %s. Remove that UDF and back up again"
+                    .formatted(BackupData.quoted(name)));
   }
 
   private Optional<String> cleanupWarning() {

@@ -45,7 +45,12 @@ public final class JobManifest {
   private static final String READ_STORE =
       STORE
           + ShellScript.load(JobManifest.class, "read-store.sh")
-              .render(Map.of("ID_PATTERN", BackupId.PATTERN));
+              .render(
+                  Map.of(
+                      "ID_PATTERN",
+                      BackupId.PATTERN,
+                      "HEAD_BYTES",
+                      Integer.toString(JobStep.MAX_HEAD_BYTES)));
   private static final String CHANGE_STORE = STORE + script("change-store.sh");
   private static final String CHECK_CLUSTER = INFO + script("check-cluster.sh");
   private static final String CREATE_INDEXES = INFO + script("create-indexes.sh");
@@ -207,7 +212,7 @@ public final class JobManifest {
         read(
             "read-backup",
             Optional.of(restore.backup()),
-            plain ? "plain" : "listing manifests endpoint checksums"),
+            plain ? "plain heads" : "listing manifests endpoint checksums heads"),
         server("check-cluster", CHECK_CLUSTER, input, restore.servers()),
         decide(JobStep.PLAN_RESTORE),
         server("create-indexes", CREATE_INDEXES, input, restore.servers()),

@@ -3,6 +3,8 @@ package io.acko.domain.backup.job;
 import io.acko.domain.backup.store.StoreLayout;
 import io.acko.domain.backup.store.StoreOperation;
 import io.acko.domain.spec.RelativePath;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,12 +16,25 @@ import java.util.TreeMap;
  * @param report the termination message; empty unless the Job ends with this step
  */
 public record JobPlan(Map<String, String> files, String report, boolean failed) {
+  private static final String ASB_DIRECTORY = "asb/";
 
   public JobPlan {
     files = Map.copyOf(files);
     if (!files.keySet().stream().allMatch(RelativePath::isValid)) {
       throw new IllegalArgumentException("A file of the plan is outside its directory");
     }
+  }
+
+  /**
+   * Returns how to encode a file of the plan. In an {@code .asb} file, each character is one byte.
+   */
+  public static Charset charset(String path) {
+    return path.startsWith(ASB_DIRECTORY) ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
+  }
+
+  /** Returns the path of the file with the checked UDFs and indexes of a namespace. */
+  static String asbFile(String namespace) {
+    return ASB_DIRECTORY + namespace + ".asb";
   }
 
   static JobPlan next(Map<String, String> files) {

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** The containers of a Job that run the operator's image. Each is a pure function (ADR 0082). */
 public enum JobStep {
@@ -20,6 +21,12 @@ public enum JobStep {
 
   /** The first argument of these containers. The second is their name. */
   public static final String COMMAND = "job-step";
+
+  /**
+   * Limits the start of an {@code .asb} file before and after decompression, and all UDFs and
+   * indexes of a namespace together.
+   */
+  public static final int MAX_HEAD_BYTES = 8 * 1024 * 1024;
 
   /** The variable with the prefix in a bucket, or its path on a mounted PVC. */
   static final String DIRECTORY = "DIRECTORY";
@@ -36,9 +43,16 @@ public enum JobStep {
    *
    * @param variables those of the container
    * @param files the text of each file below {@code facts/} by its path
+   * @param heads the decompressed start of the file in a line of {@code facts/heads}, counted from
+   *     0, with one character for each byte. It is a function because all heads together may not
+   *     fit into memory.
    */
   public static JobPlan run(
-      String name, Map<String, String> variables, Map<String, String> files, Instant now) {
+      String name,
+      Map<String, String> variables,
+      Map<String, String> files,
+      IntFunction<String> heads,
+      Instant now) {
     Optional<JobStep> step =
         Arrays.stream(values()).filter(one -> one.containerName().equals(name)).findAny();
     Optional<JobRequest> request =
@@ -48,11 +62,15 @@ public enum JobStep {
           JobReport.jobFailed(
               "The Job runs an operator image of another version. Set --job-image to the image of the version that started it"));
     }
-    return step.get().run(request.get(), variables, new JobFacts(files), now);
+    return step.get().run(request.get(), variables, new JobFacts(files), heads, now);
   }
 
   private JobPlan run(
-      JobRequest request, Map<String, String> variables, JobFacts facts, Instant now) {
+      JobRequest request,
+      Map<String, String> variables,
+      JobFacts facts,
+      IntFunction<String> heads,
+      Instant now) {
     String directory = variables.getOrDefault(DIRECTORY, "");
     return switch (request.task()) {
       case JobTask.Backup task -> {
@@ -66,7 +84,7 @@ public enum JobStep {
         yield this == PLAN_BACKUP ? steps.plan(directory) : steps.judge();
       }
       case JobTask.Restore task -> {
-        RestoreSteps steps = new RestoreSteps(request, task, facts, now);
+        RestoreSteps steps = new RestoreSteps(request, task, facts, heads, now);
         yield this == PLAN_RESTORE ? steps.plan(directory) : steps.judge();
       }
       case JobTask.Find task -> JobPlan.end(find(request, task, facts, now));

@@ -3,6 +3,7 @@ package io.acko.domain.backup.job;
 import io.acko.domain.aerospike.info.IndexDefinition;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.backup.job.AbsctlConfig.Files;
+import io.acko.domain.backup.job.AbsctlReport.Contents;
 import io.acko.domain.backup.job.AbsctlReport.Run;
 import io.acko.domain.backup.job.JobResult.RestoredNamespace;
 import io.acko.domain.backup.store.BackupData;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** What the Job of a restore decides before and after absctl has run. */
@@ -23,15 +25,23 @@ final class RestoreSteps {
   private final JobRequest request;
   private final JobTask.Restore task;
   private final JobFacts facts;
+  private final IntFunction<String> heads;
   private final Instant now;
 
   /** What the restore of a namespace has to account for. */
-  private record Expected(String namespace, long records, long udfs, boolean hasFiles) {}
+  private record Expected(
+      String namespace, long records, long indexes, long udfs, boolean hasFiles) {}
 
-  RestoreSteps(JobRequest request, JobTask.Restore task, JobFacts facts, Instant now) {
+  RestoreSteps(
+      JobRequest request,
+      JobTask.Restore task,
+      JobFacts facts,
+      IntFunction<String> heads,
+      Instant now) {
     this.request = request;
     this.task = task;
     this.facts = facts;
+    this.heads = heads;
     this.now = now;
   }
 
@@ -56,15 +66,12 @@ final class RestoreSteps {
         indexes(data).stream()
             .map(index -> index.createCommand(server).text() + "\n")
             .collect(Collectors.joining()));
-    for (Expected one : expected(data)) {
-      if (one.hasFiles()) {
-        Files files = Files.of(task.backup(), one.namespace());
-        plan.put(
-            Run.RESTORE.file(one.namespace()),
-            absctl.restore(files, task, /* withIndexes= */ false, !keepsOwnUdfs()));
-      }
-    }
-    return JobPlan.next(plan);
+    List<Files> selected =
+        expected(data).stream()
+            .filter(Expected::hasFiles)
+            .map(one -> Files.of(task.backup(), one.namespace()))
+            .toList();
+    return withRestores(plan, selected, absctl);
   }
 
   /** Without a manifest, a validation counts the records, and absctl creates the indexes. */
@@ -87,11 +94,63 @@ final class RestoreSteps {
     Map<String, String> plan = new TreeMap<>(Map.of("indexes", ""));
     for (Files files : selected) {
       plan.put(Run.VALIDATION.file(files.namespace()), absctl.validation(files));
-      plan.put(
-          Run.RESTORE.file(files.namespace()),
-          absctl.restore(files, task, /* withIndexes= */ true, !keepsOwnUdfs()));
+    }
+    return withRestores(plan, selected, absctl);
+  }
+
+  /**
+   * Adds the runs of absctl that write. It gets the definitions only as a checked copy, so a file
+   * that is replaced in the store after the check cannot inject a command either.
+   */
+  private JobPlan withRestores(
+      Map<String, String> start, List<Files> selected, AbsctlConfig absctl) {
+    Map<String, String> plan = new TreeMap<>(start);
+    for (Files files : selected) {
+      String namespace = files.namespace();
+      List<AsbDefinition> definitions = definitions(files);
+      Optional<String> problem =
+          definitions.stream().flatMap(one -> one.problem(namespace).stream()).findFirst();
+      if (problem.isPresent()) {
+        return JobPlan.end(
+            JobReport.failed(
+                FailureReason.INVALID_NAME,
+                "The files in %s/%s may be forged: %s. Nothing was restored"
+                    .formatted(request.destination().url(), files.directory(), problem.get())));
+      }
+      if (!definitions.isEmpty()) {
+        plan.put(JobPlan.asbFile(namespace), AsbFormat.print(definitions));
+        plan.put(Run.DEFINITIONS.file(namespace), absctl.definitions(namespace));
+      }
+      plan.put(Run.RESTORE.file(namespace), absctl.restore(files, task));
     }
     return JobPlan.next(plan);
+  }
+
+  /** Returns the definitions to restore from the files. {@link #judge()} notices missing ones. */
+  private List<AsbDefinition> definitions(Files files) {
+    List<String> paths = facts.lines("heads");
+    List<AsbDefinition> definitions = new ArrayList<>();
+    long bytes = 0;
+    for (int line = 0; line < paths.size(); line++) {
+      if (!files.contains(paths.get(line))) {
+        continue;
+      }
+      List<AsbDefinition> found =
+          AsbFormat.parse(heads.apply(line)).stream().filter(this::isRestoredFromFiles).toList();
+      bytes += found.stream().mapToLong(one -> one.print().length()).sum();
+      if (bytes > JobStep.MAX_HEAD_BYTES) {
+        break;
+      }
+      definitions.addAll(found);
+    }
+    return definitions;
+  }
+
+  private boolean isRestoredFromFiles(AsbDefinition definition) {
+    return switch (definition) {
+      case AsbDefinition.Udf _ -> !keepsOwnUdfs();
+      case AsbDefinition.Index _ -> isPlain();
+    };
   }
 
   /** Succeeds only if every record was written, had expired or already existed. */
@@ -106,7 +165,8 @@ final class RestoreSteps {
       if (report.isEmpty()) {
         return JobPlan.end(AbsctlReport.missing(namespace));
       }
-      validated.add(new Expected(namespace, report.get().records(), report.get().udfs(), true));
+      Contents read = report.get().contents();
+      validated.add(new Expected(namespace, read.records(), read.indexes(), read.udfs(), true));
     }
     return JobPlan.end(judge(validated, List.of()));
   }
@@ -147,11 +207,7 @@ final class RestoreSteps {
               "Namespace %s rejected %d of %d records. They exceed max-record-size, or they have a TTL and nsup-period is 0"
                   .formatted(expected.namespace(), rejected, expected.records())));
     }
-    if (!clusterHasUdfs() && report.udfs() != expected.udfs()) {
-      return Optional.of(
-          JobReport.jobFailed(
-              "absctl read %d of the %d UDFs".formatted(report.udfs(), expected.udfs())));
-    }
+
     RestoredNamespace counts = counts(expected.namespace(), report);
     long restored = counts.written() + counts.expired() + counts.existed();
     long inOtherSets = task.sets().isEmpty() ? 0 : report.count("skipped-records");
@@ -161,7 +217,28 @@ final class RestoreSteps {
               "Only %d of the %d records of namespace %s were restored"
                   .formatted(restored, expected.records(), expected.namespace())));
     }
+    return missingDefinitions(expected);
+  }
+
+  /** Only the heads of some files were searched, but the expected counts cover all files. */
+  private Optional<JobResult> missingDefinitions(Expected expected) {
+    Contents restored =
+        AbsctlReport.of(facts, Run.DEFINITIONS, expected.namespace())
+            .map(AbsctlReport::contents)
+            .orElse(Contents.NOTHING);
+    if (!keepsOwnUdfs() && restored.udfs() != expected.udfs()) {
+      return Optional.of(notAllFound(expected, restored.udfs(), expected.udfs(), "UDFs"));
+    }
+    if (isPlain() && restored.indexes() != expected.indexes()) {
+      return Optional.of(notAllFound(expected, restored.indexes(), expected.indexes(), "indexes"));
+    }
     return Optional.empty();
+  }
+
+  private static JobResult notAllFound(Expected expected, long found, long total, String kind) {
+    return JobReport.jobFailed(
+        "The records of namespace %s were restored, but %d of the %d %s were found at the start of its files"
+            .formatted(expected.namespace(), found, total, kind));
   }
 
   private static RestoredNamespace counts(String namespace, AbsctlReport report) {
@@ -175,7 +252,9 @@ final class RestoreSteps {
   private List<Expected> expected(BackupData data) {
     return data.namespaces().stream()
         .filter(one -> task.namespaces().contains(one.name()))
-        .map(one -> new Expected(one.name(), one.records(), one.udfs(), one.files() > 0))
+        .map(
+            one ->
+                new Expected(one.name(), one.records(), one.indexes(), one.udfs(), one.files() > 0))
         .toList();
   }
 

@@ -52,6 +52,31 @@ read_plain() {
   done <facts/plain
 }
 
+# Selects the files that may hold UDFs and indexes. absctl writes those into metadata_*.asb, and
+# asbackup at the start of one of its first files. The limit per directory bounds the scratch volume.
+select_heads() {
+  grep '[.]asb$' | sort | awk -F / -v limit=16 '
+    { path[NR] = $0; directory[NR] = (NF > 1 ? $1 : "") }
+    $NF ~ /^metadata_/ { is_metadata[NR] = 1; has_metadata[directory[NR]] = 1 }
+    END {
+      for (i = 1; i <= NR; i++)
+        if ((is_metadata[i] || !has_metadata[directory[i]]) && ++taken[directory[i]] <= limit) print path[i]
+    }'
+}
+
+read_heads() {
+  : >facts/heads
+  [ ! -e facts/plain ] || select_heads <facts/plain >facts/heads
+  [ ! -e facts/checksums ] || sed 's/^[^ ]*  //' facts/checksums | select_heads | sed "s|^|$BACKUP_ID/|" >facts/heads
+  mkdir heads
+  number=0
+  while IFS= read -r file; do
+    run "read $URL/$file" rclone cat --head __HEAD_BYTES__ "$STORE/$file"
+    mv out "heads/$number"
+    number=$((number + 1))
+  done <facts/heads
+}
+
 for part in $PARTS; do
   case $part in
     listing) list facts/listing --include "/$backups/*" ;;
@@ -59,5 +84,6 @@ for part in $PARTS; do
     endpoint) check_endpoint ;;
     checksums) read_checksums ;;
     plain) read_plain ;;
+    heads) read_heads ;;
   esac
 done

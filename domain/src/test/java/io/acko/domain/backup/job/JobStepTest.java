@@ -30,6 +30,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps on given facts. The store tests run them with the scripts that gather those. */
 class JobStepTest {
@@ -67,6 +68,8 @@ class JobStepTest {
                       + "ns=other:indexname=c:set=items:bin=v:type=numeric:indextype=default:context=null:state=RW\n",
               "checksums", "a".repeat(64) + "  test/0_test_1.asb\n"));
 
+  private String head = "Version 3.1\n* u L a.lua 1 x\n";
+
   private static JobRequest request(BackupDestination destination, JobTask task) {
     return JobRequest.of(SampleJobs.job(destination, BackupJobSettings.DEFAULT, task));
   }
@@ -78,13 +81,15 @@ class JobStepTest {
             request(SampleJobs.S3, task).text(),
             JobStep.POD_UID,
             "5f0c2a9e-1");
-    return JobStep.run(step.containerName(), variables, facts, NOW);
+    return JobStep.run(step.containerName(), variables, facts, _ -> head, NOW);
   }
 
   private JobTask backUpAndRestore(ExistingRecords existing, String... sets) {
     String path = SampleJobs.ID + "/manifest.json";
     facts.put("manifests/" + path, run(JobStep.JUDGE_BACKUP, BACKUP).files().get("files/" + path));
     facts.put("listing", path);
+    facts.put("heads", SampleJobs.ID + "/test/0_test_1.asb");
+    facts.putIfAbsent("definitions/test", READ + "}");
     return new JobTask.Restore(SampleJobs.ID, SERVERS, List.of("test"), List.of(sets), existing);
   }
 
@@ -112,7 +117,8 @@ class JobStepTest {
   void requestOfAnotherVersionFails() {
     String request = request(SampleJobs.S3, BACKUP).text().replace("\"format\":1", "\"format\":2");
 
-    JobPlan plan = JobStep.run("plan-backup", Map.of(JobRequest.VARIABLE, request), facts, NOW);
+    JobPlan plan =
+        JobStep.run("plan-backup", Map.of(JobRequest.VARIABLE, request), facts, _ -> head, NOW);
 
     assertThat(plan.failed()).isTrue();
     assertThat(plan.report()).startsWith("JobFailed").contains("--job-image");
@@ -239,18 +245,72 @@ class JobStepTest {
     JobTask restore = backUpAndRestore(existing);
     facts.put("udfs", udfs + "\n");
 
-    assertThat(run(JobStep.PLAN_RESTORE, restore).files().get("restore/test"))
-        .contains("\"no-udfs\":" + keeps);
+    Map<String, String> plan = run(JobStep.PLAN_RESTORE, restore).files();
+    assertThat(plan.get("restore/test")).contains("\"no-udfs\":true", "\"no-indexes\":true");
+    assertThat(plan.containsKey("definitions/test")).isEqualTo(!keeps);
     assertThat(run(JobStep.JUDGE_RESTORE, restore).report().contains("keeps its own UDFs"))
         .isEqualTo(keeps);
   }
 
   @Test
   void restoreThatMissesAUdfFails() {
-    facts.compute("restore/test", (_, report) -> report.replace("udf-read\":1", "udf-read\":0"));
+    facts.put("definitions/test", "");
 
     assertThat(run(JobStep.JUDGE_RESTORE, backUpAndRestore(ExistingRecords.FAIL)).report())
-        .isEqualTo("JobFailed absctl read 0 of the 1 UDFs");
+        .startsWith("JobFailed")
+        .contains("0 of the 1 UDFs");
+  }
+
+  private JobTask plainRestore() {
+    facts.putAll(
+        Map.of("plain", "a.asb", "heads", "a.asb", "headers/0", "Version 3.1\n# namespace test\n"));
+    return new JobTask.Restore(
+        BackupId.PLAIN, SERVERS, List.of("test"), List.of(), ExistingRecords.FAIL);
+  }
+
+  @Test
+  void plainRestoreThatMissesAnIndexFails() {
+    facts.put("definitions/test", READ.replace(":2", ":1") + "}");
+
+    assertThat(run(JobStep.JUDGE_RESTORE, plainRestore()).report())
+        .startsWith("JobFailed")
+        .contains("1 of the 2 indexes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "u L a\\\nrecluster: 1 x",
+        "u L a\nrecluster: 1 x",
+        "u L ../a.lua 1 x",
+        "i other s a N 1 b N",
+        "i test s a;b N 1 b N"
+      })
+  void forgedDefinitionPlansNothing(String entry) {
+    head += "* " + entry + "\n";
+
+    JobPlan plan = run(JobStep.PLAN_RESTORE, plainRestore());
+
+    assertThat(plan.files()).isEmpty();
+    assertThat(plan.report()).startsWith("InvalidName").hasLineCount(1);
+  }
+
+  @Test
+  void backupWithAManifestTakesOnlyCheckedUdfsFromItsFiles() {
+    JobTask restore = backUpAndRestore(ExistingRecords.FAIL);
+    head += "* i test s a\tb N 1 b N\n";
+    assertThat(run(JobStep.PLAN_RESTORE, restore).files().get("asb/test.asb"))
+        .endsWith("* u L a.lua 1 x\n");
+
+    head += "* u L a;b 1 x\n";
+    assertThat(run(JobStep.PLAN_RESTORE, restore).report()).startsWith("InvalidName");
+  }
+
+  @Test
+  void backupWarnsOfAUdfThatARestoreRefuses() {
+    facts.put("udfs", "filename=a.lua,hash=1,type=LUA;filename=b/c.lua,hash=2,type=LUA;");
+    assertThat(run(JobStep.JUDGE_BACKUP, BACKUP).files().get("result"))
+        .contains("will refuse", "c.lua");
   }
 
   @ParameterizedTest
@@ -312,11 +372,7 @@ class JobStepTest {
               SampleJobs.ID, SERVERS, List.of("test"), List.of(set), ExistingRecords.KEEP);
       String config =
           new AbsctlConfig(request(SampleJobs.PVC, task), "", SERVERS)
-              .restore(
-                  AbsctlConfig.Files.of(SampleJobs.ID, "test"),
-                  task,
-                  /* withIndexes= */ false,
-                  /* withUdfs= */ false);
+              .restore(AbsctlConfig.Files.of(SampleJobs.ID, "test"), task);
       String options = config.lines().toList().getLast().substring("restore: ".length());
       assertThat(JsonParser.parse(options).orElseThrow().asMap().list("set-list").texts())
           .containsExactly(set);

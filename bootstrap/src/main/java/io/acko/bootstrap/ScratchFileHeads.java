@@ -1,0 +1,87 @@
+package io.acko.bootstrap;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.acko.domain.backup.job.JobStep;
+import io.airlift.compress.zstd.ZstdInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/** Reads the heads that {@code read-store.sh} has fetched. The zstd format is that of RFC 8878. */
+record ScratchFileHeads(Path directory) {
+  /** The magic number, no optional fields, and a window of 8 MiB, which covers a whole head. */
+  private static final byte[] FRAME_HEADER = HexFormat.of().parseHex("28b52ffd0068");
+
+  private static final byte[] EMPTY_LAST_BLOCK = {1, 0, 0};
+  private static final int MAGIC_BYTES = 4;
+  private static final int BLOCK_HEADER_BYTES = 3;
+  private static final int REPEATED_BYTE_BLOCK = 1;
+
+  /** Returns a decompressed head with one character for each byte; empty if it is damaged. */
+  String read(int line) {
+    try (InputStream file = Files.newInputStream(directory.resolve(Integer.toString(line)))) {
+      byte[] head = file.readNBytes(JobStep.MAX_HEAD_BYTES);
+      boolean compressed =
+          head.length > MAGIC_BYTES
+              && Arrays.equals(head, 0, MAGIC_BYTES, FRAME_HEADER, 0, MAGIC_BYTES);
+      return compressed ? decompress(head) : new String(head, ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String decompress(byte[] head) {
+    try (InputStream text = new ZstdInputStream(new ByteArrayInputStream(completeFrame(head)))) {
+      return new String(text.readNBytes(JobStep.MAX_HEAD_BYTES), ISO_8859_1);
+    } catch (IOException | RuntimeException _) {
+      // The library reports damage with several exceptions. The restore notices from its counts
+      // that definitions are missing.
+      return "";
+    }
+  }
+
+  /**
+   * Returns the whole blocks of the first frame as a frame of their own. The library holds back a
+   * window of output until a frame ends, so it may return nothing of a frame that is cut off.
+   */
+  private static byte[] completeFrame(byte[] head) {
+    ByteArrayOutputStream frame = new ByteArrayOutputStream();
+    frame.writeBytes(FRAME_HEADER);
+    int position = frameHeaderBytes(head[MAGIC_BYTES]);
+    while (position + BLOCK_HEADER_BYTES <= head.length) {
+      int header =
+          Byte.toUnsignedInt(head[position])
+              | (Byte.toUnsignedInt(head[position + 1]) << 8)
+              | (Byte.toUnsignedInt(head[position + 2]) << 16);
+      boolean last = (header & 1) == 1;
+      int type = (header >> 1) & 3;
+      int length = BLOCK_HEADER_BYTES + (type == REPEATED_BYTE_BLOCK ? 1 : header >> 3);
+      if (position + length > head.length) {
+        break;
+      }
+      frame.write(head, position, length);
+      if (last) {
+        return frame.toByteArray();
+      }
+      position += length;
+    }
+    frame.writeBytes(EMPTY_LAST_BLOCK);
+    return frame.toByteArray();
+  }
+
+  /** Neither absctl nor asbackup uses a dictionary, so the header has no field for one. */
+  private static int frameHeaderBytes(byte descriptor) {
+    boolean singleSegment = (descriptor & 0x20) != 0;
+    int sizeFlag = (descriptor >> 6) & 3;
+    int windowBytes = singleSegment ? 0 : 1;
+    int contentSizeBytes = sizeFlag == 0 && !singleSegment ? 0 : 1 << sizeFlag;
+    return MAGIC_BYTES + 1 + windowBytes + contentSizeBytes;
+  }
+}
