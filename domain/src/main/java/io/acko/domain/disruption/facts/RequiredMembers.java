@@ -3,10 +3,9 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.Collection;
 import java.util.Collections;
@@ -106,10 +105,13 @@ public record RequiredMembers(List<String> pods, int count) {
   private static Optional<RequiredMembers> withoutHistory(SafetyContext context) {
     ObservedCluster observed = context.observed();
     List<String> podsWithVolume =
-        Stream.concat(
-                observed.names().pods(context.spec()).stream(), context.topology().pods().stream())
+        Stream.of(
+                observed.names().pods(context.spec()),
+                context.topology().pods(),
+                inheritedPods(context))
+            .flatMap(List::stream)
             .distinct()
-            .filter(pod -> hasVolume(observed, pod))
+            .filter(pod -> ClusterPvcs.hasCurrentVolume(observed, pod))
             .sorted()
             .toList();
     Collection<Integer> factors =
@@ -129,30 +131,21 @@ public record RequiredMembers(List<String> pods, int count) {
     }
     boolean isRecreated = context.topology().statefulSets().isEmpty();
     return isRecreated
-        ? among(podsWithVolume, formerSize(context) - Collections.min(factors) + 1)
+        ? among(podsWithVolume, podsWithVolume.size() - Collections.min(factors) + 1)
         : Optional.empty();
   }
 
-  /** The cluster may be created again with fewer pods than have records on their PVCs. */
-  private static int formerSize(SafetyContext context) {
+  /** Returns the pods that a recreated cluster is about to start, also beyond its size. */
+  private static List<String> inheritedPods(SafetyContext context) {
     ObservedCluster observed = context.observed();
-    return (int)
-        context.spec().racks().stream()
-            .flatMap(
-                rack ->
-                    IntStream.range(0, ClusterSpec.MAX_SIZE)
-                        .mapToObj(ordinal -> observed.names().pod(rack.id(), ordinal)))
-            .filter(pod -> hasVolume(observed, pod))
-            .count();
-  }
-
-  /** The PVCs are found by their names, because the StatefulSet may not exist yet. */
-  private static boolean hasVolume(ObservedCluster observed, String pod) {
-    return observed
-        .objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
-        .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
-        .anyMatch(
-            pvc -> !Pvc.isUnbound(pvc) && !pvc.terminating() && !ClusterPvcs.isMarkedStale(pvc));
+    return context.spec().racks().stream()
+        .map(Rack::id)
+        .filter(rack -> context.topology().forRack(rack).isEmpty())
+        .flatMap(
+            rack ->
+                IntStream.range(0, ClusterPvcs.inheritedReplicas(observed, rack))
+                    .mapToObj(ordinal -> observed.names().pod(rack, ordinal)))
+        .toList();
   }
 
   /** Reads the requirement from the data of a ConfigMap. */

@@ -96,7 +96,7 @@ public final class ScaleUpCalculator {
         .disruption()
         .lastStable()
         .map(one -> one.replicasOf(set))
-        .orElse(0);
+        .orElseGet(() -> ClusterPvcs.inheritedReplicas(observed, rack));
   }
 
   private static List<Integer> scaledUp(ObservedCluster observed) {

@@ -3,12 +3,14 @@ package io.acko.domain.state.storage;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The PVCs of a cluster: those labelled with its UID, and those whose full name matches one of its
@@ -44,6 +46,37 @@ public record ClusterPvcs(List<Pvc> all) {
   /** Returns whether a PVC records that its pod was removed from the cluster. */
   public static boolean isMarkedStale(ObservedObject pvc) {
     return pvc.body().map("metadata").map("annotations").isTrue(ObjectNames.STALE);
+  }
+
+  /**
+   * Returns whether the pod has a bound PVC that is neither stale nor being deleted. The PVCs are
+   * found by their names, because the StatefulSet may not exist yet.
+   */
+  public static boolean hasCurrentVolume(ObservedCluster observed, String pod) {
+    return observed
+        .objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
+        .anyMatch(pvc -> !Pvc.isUnbound(pvc) && !pvc.terminating() && !isMarkedStale(pvc));
+  }
+
+  /**
+   * Returns how many pods a rack had in the deleted cluster whose PVCs this one inherits.
+   *
+   * <p>The cluster may be created again with a smaller size. Some records are then only on the PVCs
+   * of the surplus pods, so those pods start too, and an ordinary scale-down removes them.
+   *
+   * @return 0 if the cluster has run already. Also 0 for the PVCs of the Go operator, which does
+   *     not mark those of removed pods as stale
+   */
+  public static int inheritedReplicas(ObservedCluster observed, int rack) {
+    if (observed.status().appliedSpec().isPresent()
+        || !observed.names().defaults().protectsStoredRecords()) {
+      return 0;
+    }
+    return IntStream.rangeClosed(1, ClusterSpec.MAX_SIZE)
+        .filter(count -> hasCurrentVolume(observed, observed.names().pod(rack, count - 1)))
+        .max()
+        .orElse(0);
   }
 
   private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
