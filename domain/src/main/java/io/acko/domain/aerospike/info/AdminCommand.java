@@ -1,6 +1,5 @@
 package io.acko.domain.aerospike.info;
 
-
 import java.util.List;
 
 /** A command that changes the state of a running server, until the server restarts. */
