@@ -173,12 +173,8 @@ final class RandomCluster {
       mesh.setRecordBytes(
           capacity * percent / 100 / Math.max(1, records * spec.replicationFactor()));
     }
-    // The client deletes the same keys again and again, which the servers report like the deletion
-    // of
-    // many records. In gaps, those would reach an eviction threshold. ProductionCluster has both.
-    if (hasLowLimit
-        && scheduler.flag(
-            "cluster", "fragmented", env.engine().seed().stream("blocks").happens(0.5))) {
+    if (scheduler.flag(
+        "cluster", "fragmented", env.engine().seed().stream("blocks").happens(0.5))) {
       mesh.fragment();
     }
     env.engine().run(FILL_TIME);

@@ -41,6 +41,7 @@ final class StatusFollower {
   private String previous = "";
   private int ignorablePods;
   private boolean wasAtThreshold;
+  private long largestRecordBytes;
 
   StatusFollower(SimulationEnvironment env) {
     this.env = env;
@@ -78,6 +79,7 @@ final class StatusFollower {
     wasAtThreshold |=
         env.aerospike().mesh().running().stream().anyMatch(StatusFollower::isAtThreshold)
             || advisedInfoCommand().filter(text -> text.startsWith("eviction-reset")).isPresent();
+    largestRecordBytes = Math.max(largestRecordBytes, recordBytes());
     advisedThreshold().ifPresent(this::setThreshold);
     advisedInfoCommand()
         .ifPresent(
@@ -98,12 +100,23 @@ final class StatusFollower {
             });
   }
 
-  /** A disk that was filled to the threshold keeps the records that were removed since. */
+  /**
+   * A disk that was filled to the threshold keeps the records that were removed since. The advice
+   * is also justified once the run has made all records small, because the servers then report the
+   * same figures as after a large truncation.
+   */
   private Optional<Long> advisedThreshold() {
-    if (!wasAtThreshold) {
+    if (!wasAtThreshold && recordBytes() >= largestRecordBytes) {
       return Optional.empty();
     }
     return blocked().flatMap(blocked -> find(THRESHOLD, blocked.message())).map(Long::parseLong);
+  }
+
+  private long recordBytes() {
+    return env.aerospike().mesh().running().stream()
+        .mapToLong(Server::recordBytes)
+        .max()
+        .orElse(largestRecordBytes);
   }
 
   private void setThreshold(long percent) {

@@ -39,6 +39,7 @@ class PastFailuresTest {
     "a drained pod returns with a new node ID, durability, 1500701",
     "the port is reverted while a pod starts, mistakes, 1711791",
     "a cluster is created again with two pods fewer than PVCs, chaos, 1810882",
+    "all records become small after a truncation, short, 1811479",
     "a scale-down follows a truncation, short, 1200431",
     "the replacement of an evicted pod is killed, short, 1200493",
     "a drain follows a scale-down to two pods, short, 1200595",
