@@ -1,7 +1,9 @@
 package io.acko.domain.policy.runtime;
 
+import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.disruption.facts.AbsentMembers;
+import io.acko.domain.disruption.facts.RevertedLimit;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -11,6 +13,7 @@ import io.acko.domain.policy.safety.RoomReduction;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Reason;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,7 +33,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
       return new DynamicConfigRollback(context, rollout.get()).rollBackSuperseded();
     }
     if (plan.isEmpty()) {
-      return new PolicyResult.InSync();
+      return restoreRevertedLimits(context);
     }
     Optional<PolicyResult> wait = awaitAbsentPod(context, plan.get());
     if (wait.isPresent()) {
@@ -47,6 +50,22 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
                   case RESTORED -> new DynamicConfigRollback(context, begun).blockRestarts();
                 })
         .orElseGet(applier::begin);
+  }
+
+  /** A lower limit needs a stable cluster, because nodes store more than their share otherwise. */
+  private static PolicyResult restoreRevertedLimits(ReconcileContext context) {
+    List<RevertedLimit> limits = RevertedLimit.toRestore(context.observed(), context.now());
+    if (limits.isEmpty() || !context.isStable()) {
+      return new PolicyResult.InSync();
+    }
+    return PolicyResult.of(
+        limits.stream()
+            .flatMap(
+                limit ->
+                    SetConfigSteps.step(
+                        context, limit.pod(), List.of(new AdminCommand.SetConfig(limit.command())))
+                        .stream())
+            .toList());
   }
 
   private static Optional<PolicyResult> awaitAbsentPod(

@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.RevertedLimit;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -87,6 +88,7 @@ record ClusterHealth(
         NamespaceStatusCalculator.of(observed, observed.status().namespaces());
     boolean changesConfig =
         observed.storedState().dynamicConfig().isPresent()
+            || !RevertedLimit.toRestore(observed, now).isEmpty()
             || !configPending(observed, observed.spec(), cache).isEmpty();
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),

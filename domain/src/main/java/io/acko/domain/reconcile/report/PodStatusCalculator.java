@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.facts.RevertedLimit;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -134,7 +135,10 @@ final class PodStatusCalculator {
                                 .configHash()
                                 .equals(rollout.desiredHashes().get(pod.name())))
                 .isPresent();
+    // Without its entry, a later manual change to the same value is not taken for the operator's.
+    List<DynamicConfigChange> restored = RevertedLimit.restored(input.inEffect(), pod);
     return before.stream()
+        .filter(change -> !restored.contains(change))
         .filter(change -> completed || change.result() != DynamicConfigStatus.PENDING)
         .map(change -> completed ? change.applied() : change)
         .toList();
