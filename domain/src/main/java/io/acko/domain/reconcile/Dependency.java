@@ -25,8 +25,8 @@ enum Dependency {
   /** The ConfigMap of a rack. */
   CONFIG_MAP,
   /**
-   * The creation of the headless Service or the network policy. An update counts only before the
-   * first pod, because it must not hold up a running cluster.
+   * The creation of the headless Service or the network policy. An update of the policy counts only
+   * before the first pod, because it must not hold up a running cluster.
    */
   NETWORK_CREATION,
   /** The existence, type and ports of a per-pod Service, whose address a new pod waits for. */
@@ -48,10 +48,12 @@ enum Dependency {
       case CONFIG_MAP -> target.kind() == ObjectKind.CONFIG_MAP;
       case NETWORK_CREATION ->
           step instanceof WriteStep.Apply apply
-              && (apply.expected().isEmpty() || context.isBeforeFirstPod())
-              && (target.equals(context.names().headlessService())
-                  || target.kind() == ObjectKind.NETWORK_POLICY
-                  || target.kind() == ObjectKind.CILIUM_NETWORK_POLICY);
+              && switch (target.kind()) {
+                case NETWORK_POLICY, CILIUM_NETWORK_POLICY ->
+                    apply.expected().isEmpty() || context.isBeforeFirstPod();
+                default ->
+                    apply.expected().isEmpty() && target.equals(context.names().headlessService());
+              };
       case POD_SERVICE ->
           step instanceof WriteStep.Apply apply
               && apply
