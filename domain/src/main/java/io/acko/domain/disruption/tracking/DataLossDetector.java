@@ -261,12 +261,21 @@ public final class DataLossDetector {
     if (formedSince.isEmpty() || context.operatorState().hibernation().isPresent()) {
       return Optional.empty();
     }
+    // Each side of a split may have a copy of every record. It still misses the updates on the
+    // other
+    // side, and only one version of a record survives when the sides join.
+    boolean isSplit =
+        formedSince.stream()
+                .filter(FormedCluster::isFullyObserved)
+                .filter(cluster -> !Collections.disjoint(cluster.pods(), holders.intact()))
+                .count()
+            > 1;
     Set<String> namespaces = new TreeSet<>();
     Set<String> pods = new TreeSet<>();
     for (Map.Entry<String, Integer> namespace : holders.storedReplicas().entrySet()) {
       for (FormedCluster cluster : formedSince) {
         List<String> missed = missedBy(cluster, holders, namespace.getValue());
-        if (holders.replicasOn(missed) >= namespace.getValue()
+        if ((isSplit || holders.replicasOn(missed) >= namespace.getValue())
             && !context.dataLossOverride().covers(namespace.getKey())) {
           namespaces.add(namespace.getKey());
           pods.addAll(missed);

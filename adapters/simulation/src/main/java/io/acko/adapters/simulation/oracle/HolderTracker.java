@@ -201,14 +201,19 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   /** A server that returns to a cluster that has recovered without it is a new member. */
   private void trackRejoins(List<Server> running) {
-    if (leftBehind.removeIf(server -> !server.isCutOff())) {
+    if (leftBehind.removeIf(server -> !isApart(server))) {
       markChange();
     }
     List<Server> cutOff =
-        running.stream().filter(one -> one.isCutOff() && !leftBehind.contains(one)).toList();
-    if (!cutOff.isEmpty() && isStable(running.stream().filter(one -> !one.isCutOff()).toList())) {
+        running.stream().filter(one -> isApart(one) && !leftBehind.contains(one)).toList();
+    if (!cutOff.isEmpty() && isStable(running.stream().filter(one -> !isApart(one)).toList())) {
       leftBehind.addAll(cutOff);
     }
+  }
+
+  /** A server that cannot resolve its seeds is not cut off, but stays outside the cluster too. */
+  private static boolean isApart(Server server) {
+    return server.isCutOff() || (server.isRunning() && server.clusterView().size() == 0);
   }
 
   private void updatePolicy() {

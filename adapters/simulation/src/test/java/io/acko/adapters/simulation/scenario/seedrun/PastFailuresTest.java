@@ -40,6 +40,8 @@ class PastFailuresTest {
     "the port is reverted while a pod starts, mistakes, 1711791",
     "a cluster is created again with two pods fewer than PVCs, chaos, 1810882",
     "all records become small after a truncation, short, 1811479",
+    "two pods recover while a third cannot resolve its seeds, swarm, 1811964",
+    "a higher limit is reverted before its restart, routine, 1811970",
     "a scale-down follows a truncation, short, 1200431",
     "the replacement of an evicted pod is killed, short, 1200493",
     "a drain follows a scale-down to two pods, short, 1200595",
