@@ -15,7 +15,6 @@ import io.acko.domain.status.DynamicConfigStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A limit that the operator has raised on a running server, for an edit that was then reverted.
@@ -66,7 +65,7 @@ public record RevertedLimit(
 
   private static List<RevertedLimit> of(ObservedCluster observed, ObservedPod pod) {
     List<DynamicConfigChange> changes =
-        Stream.ofNullable(observed.status().pods().get(pod.name()))
+        Optional.ofNullable(observed.status().pods().get(pod.name())).stream()
             .flatMap(status -> status.dynamicConfigChanges().stream())
             .filter(
                 change ->
