@@ -37,6 +37,15 @@ read_checksums() {
   mv out facts/checksums
 }
 
+# read_head BYTES FILE leaves the start of a file in out. The name comes from the store's listing,
+# which the operator's image has not seen yet, so the rule of RelativePath is applied here.
+read_head() {
+  case /$2/ in
+    */../* | */./* | *//* | *[[:cntrl:]]*) fail InvalidName "The listing of $URL has a file with an invalid name" ;;
+  esac
+  run "read $URL/$2" rclone cat --head "$1" "$STORE/$2"
+}
+
 # The files of asbackup or absctl, in the source itself or in a directory of it.
 read_plain() {
   [ -n "$BACKUP_ID" ] || ! has_manifest || return 0
@@ -45,7 +54,7 @@ read_plain() {
   number=0
   while IFS= read -r file; do
     if [ "${file%.asb}" != "$file" ]; then
-      run "read $URL/$file" rclone cat --head 200 "$STORE/$file"
+      read_head 200 "$file"
       mv out "facts/headers/$number"
     fi
     number=$((number + 1))
@@ -53,14 +62,14 @@ read_plain() {
 }
 
 # Selects the files that may hold UDFs and indexes. absctl writes those into metadata_*.asb, and
-# asbackup at the start of one of its first files. The limit per directory bounds the scratch volume.
+# asbackup at the start of one of its first files. The two limits bound the scratch volume.
 select_heads() {
-  grep '[.]asb$' | sort | awk -F / -v limit=16 '
+  grep '[.]asb$' | sort | awk -F / -v limit=16 -v total=128 '
     { path[NR] = $0; directory[NR] = (NF > 1 ? $1 : "") }
     $NF ~ /^metadata_/ { is_metadata[NR] = 1; has_metadata[directory[NR]] = 1 }
     END {
       for (i = 1; i <= NR; i++)
-        if ((is_metadata[i] || !has_metadata[directory[i]]) && ++taken[directory[i]] <= limit) print path[i]
+        if ((is_metadata[i] || !has_metadata[directory[i]]) && ++taken[directory[i]] <= limit && total-- > 0) print path[i]
     }'
 }
 
@@ -71,7 +80,7 @@ read_heads() {
   mkdir heads
   number=0
   while IFS= read -r file; do
-    run "read $URL/$file" rclone cat --head __HEAD_BYTES__ "$STORE/$file"
+    read_head __HEAD_BYTES__ "$file"
     mv out "heads/$number"
     number=$((number + 1))
   done <facts/heads
