@@ -262,8 +262,7 @@ public final class DataLossDetector {
       return Optional.empty();
     }
     // Each side of a split may have a copy of every record. It still misses the updates on the
-    // other
-    // side, and only one version of a record survives when the sides join.
+    // other side, and only one version of a record survives when the sides join.
     boolean isSplit =
         formedSince.stream()
                 .filter(FormedCluster::isFullyObserved)

@@ -103,14 +103,22 @@ public final class ScaleUpCalculator {
     ClusterSpec spec = observed.resource().spec();
     RackTopology topology = RackTopology.of(observed);
     int room = ClusterSpec.MAX_SIZE - occupiedSlots(topology, observed);
+    // The former pods of a missing StatefulSet hold records, so no new pod may take their place.
+    List<Integer> former =
+        spec.racks().stream()
+            .map(
+                rack ->
+                    topology.forRack(rack.id()).isPresent()
+                        ? 0
+                        : lastKnownReplicas(observed, rack.id()))
+            .toList();
     List<Integer> replicas = new ArrayList<>();
     for (int i = 0; i < spec.racks().size(); i++) {
       Optional<RackStatefulSet> set = topology.forRack(spec.racks().get(i).id());
       int running = set.map(RackStatefulSet::retainedReplicas).orElse(0);
-      int lastKnownReplicas =
-          set.isPresent() ? 0 : lastKnownReplicas(observed, spec.racks().get(i).id());
-      int desired = Math.max(spec.rackSizes().get(i), lastKnownReplicas);
-      int more = Math.min(Math.max(0, desired - running), Math.max(0, room));
+      int reserved = former.stream().skip(i + 1L).mapToInt(Integer::intValue).sum();
+      int additional = Math.min(spec.rackSizes().get(i) - running, room - reserved);
+      int more = Math.min(Math.max(additional, former.get(i)), Math.max(0, room));
       int made = unobstructed(observed, spec.racks().get(i), running, more);
       room -= made;
       replicas.add(running + made);

@@ -100,6 +100,22 @@ class IncompleteClusterTest {
   }
 
   @Test
+  @Tag("full")
+  void clusterIsRecreatedWithFewerPodsThanPvcs() {
+    cluster.spec().retainPvcs(true);
+    start(4);
+    env.user().deleteCluster();
+    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+
+    cluster.spec().size(2);
+    env.user().applySpec();
+
+    cluster.await(() -> serving() == 4);
+    assertRecoversUnharmed();
+    assertThat(cluster.pods()).hasSize(2);
+  }
+
+  @Test
   void secondServerIsDownDuringAHold() {
     startAndDrainUnderHold();
     crash(SECOND, Duration.ofSeconds(1));
