@@ -278,7 +278,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int failed(String why) {
-    spec.commandLine().getErr().println(why);
+    why.lines().forEach(spec.commandLine().getErr()::println);
     return 1;
   }
 
