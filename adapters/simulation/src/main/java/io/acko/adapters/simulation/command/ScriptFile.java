@@ -44,7 +44,7 @@ final class ScriptFile implements ClusterLoader {
     try {
       return ScriptReader.read(documents.getFirst(), new ScriptFile(name, input));
     } catch (InvalidScriptException unusable) {
-      throw new UsageException(String.valueOf(unusable.getMessage()));
+      throw new UsageException(String.valueOf(unusable.getMessage()).lines().toList());
     }
   }
 

@@ -278,7 +278,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int failed(String why) {
-    why.lines().forEach(spec.commandLine().getErr()::println);
+    spec.commandLine().getErr().println(why);
     return 1;
   }
 
