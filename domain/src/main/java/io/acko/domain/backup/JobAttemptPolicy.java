@@ -432,7 +432,9 @@ final class JobAttemptPolicy {
 
   /** Counts a failure. The Job is kept until the next attempt for its log, if it has ended. */
   JobProgress failed(Failure failure) {
-    CircuitBreakerTransition transition = permit.breaker().failed(failure, observed.now(), config);
+    CircuitBreaker breaker = permit.breaker();
+    CircuitBreakerTransition transition =
+        breaker.failed(breaker.input(), failure, observed.now(), config);
     JobProgress progress = backOff(transition.next());
     boolean failsNow = progress.state() == JobProgress.State.FAILED && !hasFailed();
     return failsNow || !transition.events().isEmpty() ? withWarning(progress) : progress;

@@ -9,7 +9,52 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Decides from earlier failures whether a reconcile may apply the spec.
+ * Stops the attempts to apply a spec that keeps failing. Each cluster has one breaker.
+ *
+ * <p>A breaker is in one of three states:
+ *
+ * <ul>
+ *   <li><b>Closed</b> ({@link BreakerClosedState}) is the normal state, in which attempts run.
+ *       After a transient failure, such as a timeout, the next attempt waits for a backoff that
+ *       doubles with each failure.
+ *   <li><b>Open</b> ({@link BreakerOpenState}) denies attempts. One permanent failure opens the
+ *       breaker, because a retry with the same spec cannot succeed. Transient failures open it when
+ *       {@link CircuitBreakerConfig#threshold} of them occur in a row.
+ *   <li><b>Half-open</b> ({@link BreakerHalfOpenState}) follows when the breaker has been open for
+ *       a while. It allows an attempt, the <i>trial</i>, to find out whether the cause is gone.
+ * </ul>
+ *
+ * <pre>{@code
+ *            one permanent failure, or
+ *            too many transient ones           a trial is due
+ * +--------+ -----------------------> +------+ ---------------> +-----------+
+ * | closed |                          | open |                  | half-open |
+ * +--------+ <----------------------- +------+ <--------------- +-----------+
+ *     ^      new input, forced retry           the trial fails        |
+ *     +---------------------------------------------------------------+
+ *               the trial succeeds, new input, forced retry
+ * }</pre>
+ *
+ * <p>The <i>input</i> ({@link ReconcileInputHash}) identifies what is attempted, mainly the
+ * generation of the spec. Failures count only against the input that failed, so a corrected spec is
+ * attempted at once.
+ *
+ * <p>A breaker is immutable and reads no clock. Each method returns the next breaker, which the
+ * caller must keep. One attempt looks like this:
+ *
+ * <pre>{@code
+ * var decision = breaker.permit(input, Optional.empty(), now, config);
+ * breaker = decision.breaker();
+ * if (!(decision instanceof CircuitBreakerDecision.Deny)) {
+ *   Optional<Failure> failure = attempt();
+ *   breaker = failure.isPresent()
+ *       ? breaker.failed(input, failure.get(), now, config).next()
+ *       : breaker.succeeded().next();
+ * }
+ * }</pre>
+ *
+ * <p>The methods may be called in any order. A result is recorded whether or not {@link #permit}
+ * came first. If the breaker is open at that time, the result counts as the result of a trial.
  *
  * @param state closed, open or half-open
  * @param input the input that failed; {@link ReconcileInputHash#NONE} without failures
@@ -26,7 +71,14 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
   public static final Duration UPGRADE_JITTER = Duration.ofMinutes(1);
 
   /**
-   * Decides whether a reconcile may run. A force annotation or a changed input resets the breaker.
+   * Decides whether an attempt may run now. An attempt is denied while the breaker is open, and
+   * also during the backoff of a closed breaker.
+   *
+   * @param current the input to attempt. If another input has failed, those failures are forgotten
+   * @param force the user's request for a retry, which closes the breaker and forgets its failures.
+   *     Pass each request only once
+   * @param at the current time
+   * @return the decision, with the breaker to use from now on
    */
   public CircuitBreakerDecision permit(
       ReconcileInputHash current,
@@ -66,14 +118,25 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
     return new CircuitBreaker(open.withTrial(reset), current.scheduled(), openCount);
   }
 
-  /** Records a successful reconcile. */
+  /** Records a successful attempt, which closes the breaker and forgets its failures. */
   public CircuitBreakerTransition succeeded() {
     return state.succeeded(this);
   }
 
-  /** Records a failed reconcile. */
-  public CircuitBreakerTransition failed(Failure failure, Instant at, CircuitBreakerConfig config) {
-    return state.failed(this, failure, at, config);
+  /**
+   * Records a failed attempt, which starts a backoff or opens the breaker.
+   *
+   * @param attempted the input that failed. If another input has failed before, those failures are
+   *     forgotten first, as in {@link #permit}
+   * @param at the time of the failure, from which the backoff or the delay of the trial is counted
+   */
+  public CircuitBreakerTransition failed(
+      ReconcileInputHash attempted, Failure failure, Instant at, CircuitBreakerConfig config) {
+    if (attempted.equals(input)) {
+      return state.failed(this, failure, at, config);
+    }
+    CircuitBreakerTransition reset = reset(attempted, BreakerCloseCause.INPUT_CHANGED).transition();
+    return reset.followedBy(reset.next().failed(attempted, failure, at, config));
   }
 
   /** Returns whether the breaker is closed and has no recorded failures. */

@@ -10,6 +10,7 @@ public sealed interface CircuitBreakerDecision {
   /** Returns the transition that the decision caused. */
   CircuitBreakerTransition transition();
 
+  /** Returns the breaker to use from now on. */
   default CircuitBreaker breaker() {
     return transition().next();
   }

@@ -16,6 +16,14 @@ public record ReconcileInputHash(String text) {
   /** No input has failed. */
   public static final ReconcileInputHash NONE = new ReconcileInputHash("");
 
+  /**
+   * Returns the input of a resource. Equal arguments give an equal input.
+   *
+   * @param uid the resource's {@code metadata.uid}
+   * @param generation its {@code metadata.generation}, which rises with each change of the spec
+   * @param references any text that changes when the referenced template changes; empty without one
+   * @param version the version of the operator
+   */
   public static ReconcileInputHash of(
       String uid, long generation, String references, String version) {
     return new ReconcileInputHash(

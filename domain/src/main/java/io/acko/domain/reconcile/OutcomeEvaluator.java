@@ -263,7 +263,8 @@ final class OutcomeEvaluator {
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           CircuitBreakerTransition.to(breaker);
-      case ReconcileMode.Invalid(Failure failure) -> breaker.failed(failure, now, config);
+      case ReconcileMode.Invalid(Failure failure) ->
+          breaker.failed(breaker.input(), failure, now, config);
       case ReconcileMode.Active(List<WaitReason> waits) -> {
         List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
         Optional<Failure> failure = StepOutcomes.failure(counted);
@@ -314,13 +315,14 @@ final class OutcomeEvaluator {
       Instant now) {
     CircuitBreaker breaker = decision.breaker();
     if (failure.kind() == FailureKind.PERMANENT) {
-      return breaker.failed(failure, now, config);
+      return breaker.failed(breaker.input(), failure, now, config);
     }
     if (backoffEnd(breaker, decision.at()).isPresent()) {
       return CircuitBreakerTransition.to(breaker);
     }
     boolean staysClosed = decision.plan().hasIndependentWork(outcomes);
-    return breaker.failed(failure, now, staysClosed ? config.withoutThreshold() : config);
+    return breaker.failed(
+        breaker.input(), failure, now, staysClosed ? config.withoutThreshold() : config);
   }
 
   private static List<ClusterEvent> events(

@@ -28,9 +28,7 @@ class PublicApiUseTest {
     Failure rejected = new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "invalid port");
     Instant now = Instant.EPOCH;
 
-    CircuitBreaker started =
-        CircuitBreaker.NEW.permit(input, Optional.empty(), now, config).breaker();
-    CircuitBreaker failed = started.failed(rejected, now, config).next();
+    CircuitBreaker failed = CircuitBreaker.NEW.failed(input, rejected, now, config).next();
 
     assertThat(failed.permit(input, Optional.empty(), now.plusSeconds(600), config))
         .isInstanceOf(CircuitBreakerDecision.Deny.class);

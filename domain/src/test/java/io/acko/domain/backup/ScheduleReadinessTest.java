@@ -125,7 +125,7 @@ class ScheduleReadinessTest {
     CircuitBreaker breaker = CircuitBreaker.NEW;
     for (int i = 0; i < failures; i++) {
       Failure failure = new Failure.PodFailed(FailureReason.JOB_FAILED, NO_STORE);
-      breaker = breaker.failed(failure, now, CircuitBreakerConfig.DEFAULT).next();
+      breaker = breaker.failed(breaker.input(), failure, now, CircuitBreakerConfig.DEFAULT).next();
     }
     boolean hasJob = reason == BackupReason.JOB_CANNOT_START || reason == BackupReason.JOB_RUNNING;
     JobAttempts attempts =

@@ -49,6 +49,27 @@ class BreakerPropertiesTest {
     }
   }
 
+  @RepeatedTest(50)
+  void recordsTheSameResultWithOrWithoutAPermit(RepetitionInfo repetition) {
+    random = new Random(repetition.getCurrentRepetition());
+    CircuitBreakerConfig config = config();
+    for (int i = 0; i < STEPS; i++) {
+      now = now.plusSeconds(random.nextInt(3000));
+      input = random.nextInt(10) == 0 ? new ReconcileInputHash(String.valueOf(i)) : input;
+      CircuitBreaker asked = breaker.permit(input, Optional.empty(), now, config).breaker();
+      if (random.nextInt(5) == 0) {
+        breaker = breaker.succeeded().next();
+        assertThat(breaker).isEqualTo(asked.succeeded().next());
+        continue;
+      }
+      Failure failure = failure();
+      breaker = breaker.failed(input, failure, now, config).next();
+      assertThat(breaker).isEqualTo(asked.failed(input, failure, now, config).next());
+      assertThat(breaker.permit(input, Optional.empty(), now, config))
+          .isInstanceOf(CircuitBreakerDecision.Deny.class);
+    }
+  }
+
   private void attempt(CircuitBreakerDecision permit, CircuitBreakerConfig config) {
     CircuitBreaker trying = permit.breaker();
     int draw = random.nextInt(4);
@@ -58,12 +79,15 @@ class BreakerPropertiesTest {
       return;
     }
     if (draw == 1) {
-      breaker = trying; // a conflict or a wait is not counted
-      assertThat(breaker.state().failures()).isEqualTo(trying.state().failures());
+      // A conflict or a wait records no result, so the attempt must be permitted again.
+      CircuitBreakerDecision again = trying.permit(input, Optional.empty(), now, config);
+      assertThat(again).hasSameClassAs(permit);
+      assertThat(again.breaker()).isEqualTo(trying);
+      breaker = trying;
       return;
     }
     Failure failure = failure();
-    CircuitBreaker after = trying.failed(failure, now, config).next();
+    CircuitBreaker after = trying.failed(input, failure, now, config).next();
     assertThat(after.state().failures()).isGreaterThan(0);
     if (failure.kind() == FailureKind.PERMANENT || permit instanceof CircuitBreakerDecision.Trial) {
       assertThat(after.state()).isInstanceOf(BreakerOpenState.class);
@@ -90,13 +114,14 @@ class BreakerPropertiesTest {
   void neverStaysOpenOnceTheCauseIsGone(RepetitionInfo repetition) {
     random = new Random(repetition.getCurrentRepetition());
     CircuitBreakerConfig config = config();
-    for (int i = 0; i < random.nextInt(1, 60); i++) {
+    int failures = random.nextInt(1, 60);
+    for (int i = 0; i < failures; i++) {
       now = now.plus(config.maxOpenDuration());
       breaker =
           breaker
               .permit(input, Optional.empty(), now, config)
               .breaker()
-              .failed(failure(), now, config)
+              .failed(input, failure(), now, config)
               .next();
     }
     // The clock may even have been wrong when the state was written.
@@ -118,7 +143,11 @@ class BreakerPropertiesTest {
               Duration.ofHours(4));
       CircuitBreaker after =
           CircuitBreaker.NEW
-              .failed(new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "422"), T0, config)
+              .failed(
+                  input,
+                  new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "422"),
+                  T0,
+                  config)
               .next();
       assertThat(after.state()).isInstanceOf(BreakerOpenState.class);
       assertThat(after.state().failures()).isGreaterThanOrEqualTo(threshold);
@@ -130,11 +159,11 @@ class BreakerPropertiesTest {
     CircuitBreaker full =
         new CircuitBreaker(
             BreakerClosedState.after(Integer.MAX_VALUE, Optional.empty(), Set.of(), ""),
-            ReconcileInputHash.NONE,
+            input,
             Integer.MAX_VALUE);
     Failure failure = new Failure.Unexpected("e");
-    CircuitBreaker open = full.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
-    CircuitBreaker again = open.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
+    CircuitBreaker open = full.failed(input, failure, T0, CircuitBreakerConfig.DEFAULT).next();
+    CircuitBreaker again = open.failed(input, failure, T0, CircuitBreakerConfig.DEFAULT).next();
     for (CircuitBreaker breaker : List.of(open, again)) {
       assertThat(breaker.state()).isInstanceOf(BreakerOpenState.class);
       assertThat(breaker.state().failures()).isPositive();
@@ -152,7 +181,7 @@ class BreakerPropertiesTest {
       ReconcileInputHash current = ReconcileInputHash.of("uid-" + i, 1, "", "1.1");
       CircuitBreaker open =
           new CircuitBreaker(BreakerClosedState.CLEAN, former, 0)
-              .failed(invalid, T0, config)
+              .failed(former, invalid, T0, config)
               .next();
       CircuitBreaker scheduled = open.afterUpgrade(former, current, T0);
       Instant reset = ((BreakerOpenState) scheduled.state()).nextTrial();
@@ -183,7 +212,8 @@ class BreakerPropertiesTest {
     };
     for (FailureReason reason : reasons) {
       CircuitBreakerTransition transition =
-          current.failed(new Failure.Rejected(reason, "x"), T0, CircuitBreakerConfig.DEFAULT);
+          current.failed(
+              input, new Failure.Rejected(reason, "x"), T0, CircuitBreakerConfig.DEFAULT);
       events += transition.events().size();
       current = transition.next();
     }
@@ -194,7 +224,7 @@ class BreakerPropertiesTest {
   void doublesTheTrialDelayOfAPermanentFailureUpToFourHours() {
     Failure failure = new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, "x");
     CircuitBreaker current =
-        CircuitBreaker.NEW.failed(failure, T0, CircuitBreakerConfig.DEFAULT).next();
+        CircuitBreaker.NEW.failed(input, failure, T0, CircuitBreakerConfig.DEFAULT).next();
     Instant at = T0;
     long[] minutes = {30, 60, 120, 240, 240};
     for (long wait : minutes) {
@@ -205,7 +235,7 @@ class BreakerPropertiesTest {
           current
               .permit(current.input(), Optional.empty(), at, CircuitBreakerConfig.DEFAULT)
               .breaker();
-      current = current.failed(failure, at, CircuitBreakerConfig.DEFAULT).next();
+      current = current.failed(input, failure, at, CircuitBreakerConfig.DEFAULT).next();
     }
     assertThat(((BreakerOpenState) current.state()).since()).isEqualTo(T0);
   }

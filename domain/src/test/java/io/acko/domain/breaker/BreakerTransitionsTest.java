@@ -221,13 +221,13 @@ class BreakerTransitionsTest {
   }
 
   private static CircuitBreaker open() {
-    return closed(0).failed(PERMANENT, T0, CONFIG).next();
+    return closed(0).failed(SAME, PERMANENT, T0, CONFIG).next();
   }
 
   private static CircuitBreaker openTransiently(int failedTrials) {
     CircuitBreaker breaker = closed(9);
     for (int i = 0; i <= failedTrials; i++) {
-      breaker = breaker.failed(TRANSIENT, T0, CONFIG).next();
+      breaker = breaker.failed(SAME, TRANSIENT, T0, CONFIG).next();
     }
     return breaker;
   }
@@ -246,7 +246,7 @@ class BreakerTransitionsTest {
   }
 
   private static Input failure(Failure failure) {
-    return breaker -> breaker.failed(failure, T0, CONFIG);
+    return breaker -> breaker.failed(SAME, failure, T0, CONFIG);
   }
 
   private static Input request(ReconcileInputHash input, boolean force, int minutes) {

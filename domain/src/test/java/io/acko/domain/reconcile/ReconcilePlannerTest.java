@@ -334,7 +334,7 @@ class ReconcilePlannerTest {
     ReconcileDecision first = strict.plan(scaledDown, NOON);
     ClusterStatus open =
         strict.complete(first, List.of(), NOON).status().orElseThrow().toBuilder()
-            .breaker(first.breaker().failed(down, NOON, once).next())
+            .breaker(first.breaker().failed(first.breaker().input(), down, NOON, once).next())
             .build();
     assertThat(open.breaker().state()).isInstanceOf(BreakerOpenState.class);
 

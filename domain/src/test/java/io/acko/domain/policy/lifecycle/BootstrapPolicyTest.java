@@ -114,7 +114,10 @@ class BootstrapPolicyTest {
     CircuitBreakerConfig config = CircuitBreakerConfig.DEFAULT;
     CircuitBreaker breaker = CircuitBreaker.NEW;
     for (int i = 0; i < config.threshold(); i++) {
-      breaker = breaker.failed(new Failure.Unexpected("down"), Clusters.NOON, config).next();
+      breaker =
+          breaker
+              .failed(breaker.input(), new Failure.Unexpected("down"), Clusters.NOON, config)
+              .next();
     }
     CircuitBreaker trial = breaker.opening().orElseThrow().trial(breaker).breaker();
 
