@@ -449,7 +449,7 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectOfflineLinks>false</detectOfflineLinks>
-            <top><![CDATA[Only the types marked <code>@PublicApi</code> are supported. <a href="${repository.url}/blob/v${project.version}/bootstrap/docs/reference/java-api.md">See the list.</a>]]></top>
+            <top><![CDATA[Only the types marked <code>@PublicApi</code> are supported. Those marked <code>@Provisional</code> may change in any release. <a href="${repository.url}/blob/v${project.version}/bootstrap/docs/reference/java-api.md">See the list.</a>]]></top>
             <additionalJOptions>
               <option>-J-XX:+UseSerialGC</option>
               <option>-J-XX:TieredStopAtLevel=1</option>

@@ -22,6 +22,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.api.PublicApi;
 import java.io.File;
 import java.io.IOException;
@@ -46,6 +47,15 @@ class PublicApiTest {
       Pattern.compile("(java|com\\.google\\.inject|org\\.junit)(\\..*)?");
   private static final Path PAGE = BuildModule.ROOT.resolve("bootstrap/docs/reference/java-api.md");
   private static final String TABLE_HEAD = "| Package | Type | Members |\n| --- | --- | --- |\n";
+
+  private static final String SIGNATURES_HEAD =
+      """
+
+      ## Signatures
+
+      Each heading is the package to import from. An indented type is nested, as in `Reading.Unknown`. The members of a provisional type are provisional too.
+      A type of acko that is not listed here is internal, but you can pass its values on.
+      """;
 
   private static final SourceRule HAS_JAVADOC =
       (source, findings) ->
@@ -121,6 +131,7 @@ class PublicApiTest {
     List<String> only = only(type);
     return type.getMembers().stream()
         .filter(PublicApiTest::isVisible)
+        .filter(member -> !member.isAnnotatedWith(Provisional.class))
         .filter(member -> only.isEmpty() || only.contains(member.getName()))
         .toList();
   }
@@ -131,6 +142,25 @@ class PublicApiTest {
             || type.getEnclosingClass()
                 .filter(outer -> isApi(outer) && only(outer).isEmpty())
                 .isPresent());
+  }
+
+  private static boolean isProvisional(JavaClass type) {
+    return type.isAnnotatedWith(Provisional.class)
+        || type.getEnclosingClass()
+            .filter(outer -> isProvisional(outer) && listed(outer).isEmpty())
+            .isPresent();
+  }
+
+  /** Returns the supported and the provisional members, if the type is only partly marked. */
+  private static List<String> listed(JavaClass type) {
+    List<String> names = new ArrayList<>(only(type));
+    type.tryGetAnnotationOfType(Provisional.class)
+        .ifPresent(mark -> names.addAll(List.of(mark.only())));
+    return names;
+  }
+
+  private static boolean isListed(JavaClass type, String member) {
+    return listed(type).isEmpty() || listed(type).contains(member.replace("<init>", "new"));
   }
 
   private static boolean isVisible(HasModifiers element) {
@@ -171,7 +201,7 @@ class PublicApiTest {
 
   @Test
   @Tag("full")
-  void exampleUsesOnlySupportedApi(@TempDir Path output) {
+  void exampleUsesNoInternalApi(@TempDir Path output) {
     String classPath =
         System.getProperty("java.class.path")
             + File.pathSeparator
@@ -188,7 +218,7 @@ class PublicApiTest {
         .contains("io.acko.adapters.wiring.Injectors", "io.acko.bootstrap.Main.commandLine");
   }
 
-  /** Returns the unsupported types and members of this project that some classes use. */
+  /** Returns the internal types and members of this project that some classes use. */
   private static List<String> internalUses(JavaClasses users) {
     Map<String, JavaClass> ours =
         Stream.concat(Bytecode.production().stream(), Bytecode.contracts().stream())
@@ -197,13 +227,13 @@ class PublicApiTest {
     for (JavaClass user : users) {
       for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
         JavaClass type = ours.get(dependency.getTargetClass().getName());
-        if (type != null && !isApi(type)) {
+        if (type != null && !isApi(type) && !isProvisional(type)) {
           found.add(type.getName());
         }
       }
       for (JavaAccess<?> access : user.getAccessesFromSelf()) {
         JavaClass type = ours.get(access.getTargetOwner().getName());
-        if (type != null && !only(type).isEmpty() && !only(type).contains(access.getName())) {
+        if (type != null && !isListed(type, access.getName())) {
           found.add(type.getName() + "." + access.getName());
         }
       }
@@ -228,7 +258,12 @@ class PublicApiTest {
             .map(PublicApiTest::row)
             .collect(joining());
     String page = BuildModule.read(PAGE);
-    String expected = page.substring(0, page.indexOf(TABLE_HEAD)) + TABLE_HEAD + rows;
+    String expected =
+        page.substring(0, page.indexOf(TABLE_HEAD))
+            + TABLE_HEAD
+            + rows
+            + SIGNATURES_HEAD
+            + ApiSignatures.markdown();
     if (Boolean.getBoolean("pages.write")) {
       Files.writeString(PAGE, expected);
     }

@@ -70,7 +70,7 @@ public final class Main implements Callable<Integer> {
    *
    * @param overrides Guice modules whose bindings replace those of the operator that {@code run}
    *     starts. They can inject a replaced adapter with {@link io.acko.adapters.wiring.BuiltIn}.
-   *     The other commands do not use them.
+   *     The other commands use the built-in adapters, and print a warning about that.
    * @return the exit code
    */
   public static int run(String[] args, Module... overrides) {
@@ -79,6 +79,10 @@ public final class Main implements Callable<Integer> {
       return JobStepCommand.run(args[1], System.getenv(), new SystemTimeSource().now(), System.err);
     }
     boolean startsOperator = args.length > 0 && args[0].equals("run");
+    if (!startsOperator && overrides.length > 0) {
+      System.err.println(
+          "warning: only the command 'run' uses your Guice modules; this command uses the built-in adapters");
+    }
     RunCommand run = new RunCommand(List.of(overrides));
     // Building the other commands would slow the operator's startup.
     return (startsOperator ? withCommands(List.of(run)) : commandLine()).execute(args);

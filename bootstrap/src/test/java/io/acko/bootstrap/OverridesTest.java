@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A user's modules in the real operator. Wiring contacts no API server. */
 class OverridesTest {
-  private static final String KUBECONFIG =
+  static final String KUBECONFIG =
       """
       apiVersion: v1
       kind: Config

@@ -1,6 +1,7 @@
 package io.acko.bootstrap;
 
 import com.google.inject.Inject;
+import com.google.inject.Module;
 import com.google.inject.util.Modules;
 import io.acko.adapters.wiring.Injectors;
 import io.acko.application.port.runtime.TimeSource;
@@ -11,6 +12,7 @@ import io.acko.bootstrap.lifecycle.Operator;
 import io.acko.bootstrap.wiring.OperatorModule;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 
@@ -29,11 +31,12 @@ public final class Wiring {
   }
 
   /** Wires an operator without starting it. */
-  public static Wired wire(Map<Setting, String> given, TimeSource clock) {
+  public static Wired wire(Map<Setting, String> given, TimeSource clock, Module... overrides) {
     return Injectors.wire(
         Modules.combine(
             new OperatorModule(OperatorSettings.read(given), Operator.newIdentity(), clock),
             binder -> binder.bind(Wired.class)),
+        List.of(overrides),
         Wired.class);
   }
 

@@ -1,5 +1,6 @@
 package io.acko.application.reconcile;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.FirstKeyReading;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param cache the validation result and the manifests of the last plan
  * @param retries the writes that are backing off
  */
+@Provisional(only = {"EMPTY"})
 public record ReconcileMemory(
     StaleCacheGuard guard,
     Optional<ClusterResource> resource,

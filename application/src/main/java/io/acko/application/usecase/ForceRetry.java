@@ -1,6 +1,7 @@
 package io.acko.application.usecase;
 
 import io.acko.application.port.kubernetes.ForceRetryRequester;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
@@ -10,6 +11,7 @@ import java.time.Instant;
  * Use case: requests an immediate reconcile despite an open circuit breaker. It sets an annotation,
  * so the request reaches whichever replica is the leader.
  */
+@Provisional
 public final class ForceRetry {
   private final ForceRetryRequester requester;
 

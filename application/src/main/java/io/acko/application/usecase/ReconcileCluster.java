@@ -20,6 +20,7 @@ import io.acko.application.reconcile.ReconcileTimeouts;
 import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.observation.SuccessorFacts;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
+@Provisional(only = {"new", "run"})
 public final class ReconcileCluster {
 
   private final ReconcilePlanner planner;

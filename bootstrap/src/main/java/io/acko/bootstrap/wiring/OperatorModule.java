@@ -32,6 +32,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.CronCalendar;
 import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileExecutor.WorkQueueState;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.TimeSource;
@@ -86,6 +87,7 @@ public final class OperatorModule extends AbstractModule {
     install(new StatusPageModule(settings.statusPagePort()));
     install(new WebhookModule(webhook()));
     bind(CronCalendar.class).toInstance(new UnixCronCalendar());
+    bind(ReconcileExecutor.class).to(VirtualThreadReconcileExecutor.class);
     bind(Operator.class).in(Singleton.class);
     bind(TimeSource.class).toInstance(time);
     bind(KubernetesSettings.class).toInstance(kubernetes());
@@ -143,7 +145,7 @@ public final class OperatorModule extends AbstractModule {
   @Singleton
   ReconcileLoop loop(
       ReconcileCluster reconcile,
-      VirtualThreadReconcileExecutor execution,
+      ReconcileExecutor execution,
       TimeSource time,
       ReconcileListener listener) {
     return new ReconcileLoop(reconcile, execution, time, listener, settings.delays());

@@ -20,12 +20,29 @@ class JavaGuideTest {
 
   @Test
   void guideShowsEveryFile() throws IOException {
-    assertThat(blocks(GUIDE, "java")).containsExactlyInAnyOrderElementsOf(sources());
+    assertThat(blocks(GUIDE, "java"))
+        .filteredOn(block -> !block.startsWith("import "))
+        .containsExactlyInAnyOrderElementsOf(sources());
     assertThat(blocks(GUIDE, "yaml"))
         .containsExactly(DocPages.read(EXAMPLE.resolve("src/test/resources/cluster.yaml")));
     assertThat(blocks(GUIDE, "xml"))
         .isNotEmpty()
         .allSatisfy(block -> assertThat(POM).containsIgnoringWhitespaces(block));
+  }
+
+  @Test
+  void guideImportsEveryPackageOfTheExample() throws IOException {
+    Pattern imported = Pattern.compile("(?m)^(import .*\\.)\\w+;");
+    try (Stream<Path> files = Files.walk(EXAMPLE.resolve("src"))) {
+      assertThat(
+              files
+                  .filter(Files::isRegularFile)
+                  .flatMap(file -> imported.matcher(DocPages.read(file)).results())
+                  .map(line -> line.group(1) + "*;"))
+          .isNotEmpty()
+          .isSubsetOf(
+              DocPages.read(GUIDE).lines().filter(line -> line.startsWith("import ")).toList());
+    }
   }
 
   @Test

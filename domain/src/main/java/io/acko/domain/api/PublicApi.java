@@ -6,7 +6,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a type that code outside this project may use, with its members and nested types. Every
- * other type is internal, even if it is public, and may change in any release.
+ * other type is {@link Provisional} or internal, even if it is public, and may change in any
+ * release.
  *
  * <p>A patch release does not break this API. Before 1.0 a minor release may, and the changelog
  * then says so. A minor release may also add enum constants and subtypes of sealed types.

@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.Provisional;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -9,6 +10,7 @@ import java.util.function.Function;
  * <p>{@link NotFound} is a definite answer. {@link Unknown} is none: the object may exist, so a
  * caller must not act as if it were absent.
  */
+@Provisional
 public sealed interface ReadResult<T> {
 
   /** The object exists. */

@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.Provisional;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -8,6 +9,7 @@ import java.util.function.Function;
  *
  * <p>An unknown value never permits a disruption.
  */
+@Provisional
 public sealed interface Reading<T> {
 
   /** The value was read. */

@@ -1,5 +1,6 @@
 package io.acko.domain.json;
 
+import io.acko.domain.api.Provisional;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable JSON object, sorted by key. */
+@Provisional(only = {"text", "integer", "has", "isTrue", "map", "objects"})
 public final class JsonObject implements JsonValue {
 
   /** The empty object. */

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import java.util.Optional;
 
 /**
@@ -7,6 +8,7 @@ import java.util.Optional;
  *
  * @param adminPort used if the server closes new connections to its service port
  */
+@Provisional
 public record AerospikeEndpoint(String pod, String host, int port, Optional<Integer> adminPort) {
   /** Why a node is unknown if it accepts a connection and closes it, as at {@code proto-fd-max}. */
   public static final String CONNECTION_CLOSED =

@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
  * @param endpoints {@code service-clear-std}
  * @param namespaces by name
  */
+@Provisional
 public record AerospikeNodeInfo(
     Reading<String> nodeId,
     Reading<String> clusterName,

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** The metadata of a backup, restore or schedule. */
+@Provisional
 public record BackupMetadata(
     BackupKey key,
     Uid uid,

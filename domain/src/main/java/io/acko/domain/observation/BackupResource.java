@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** A backup, restore or schedule, as last read from the API server. */
+@Provisional
 public sealed interface BackupResource {
 
   /** Orders by creation time, then by name. */

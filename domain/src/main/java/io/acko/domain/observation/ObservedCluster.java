@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.ClusterSpec;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Everything that one reconcile has observed of a cluster. */
+@Provisional(only = {"resource", "node", "withNodes"})
 public record ObservedCluster(
     ClusterResource resource, KubernetesState kubernetes, AerospikeState aerospike) {
 

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param warning the last warning about the Job while it has no pod, or about a pod that has
  *     started no container
  */
+@Provisional
 public record ObservedJob(
     Optional<JsonObject> job, List<JsonObject> pods, Optional<ObservedEvent> warning) {
 

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * The observed versions of the objects that a disruption depends on: the AerospikeCluster with its
  * disruption state, its StatefulSets, pods and PVCs (ADR 0036).
  */
+@Provisional
 public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all) {
   /** The versions of a cluster that does not exist. */
   public static final ObservedResourceVersions NONE =

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.ApiAnswer;
 import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Failure;
@@ -7,6 +8,7 @@ import io.acko.domain.failure.Rejection;
 import io.acko.domain.failure.RejectionRules;
 
 /** The API server's answer to a dry run of the creation of a pod. */
+@Provisional
 public sealed interface PodAdmission {
 
   /** The pod has passed all admission plugins. */

@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
  * @param selectorsOf the kinds, PDB or Service, of which the selectors of all objects in the
  *     Kubernetes namespace are needed
  */
+@Provisional
 public record UnwatchedResourceQuery(
     SortedSet<ObjectRef> objects,
     boolean listNodes,

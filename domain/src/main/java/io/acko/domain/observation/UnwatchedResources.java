@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.ObjectKind;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
  * @param selectors for each requested kind, its objects in the Kubernetes namespace that have a
  *     selector, including those of the operator. The list of PDBs can be half a minute old
  */
+@Provisional(only = "NOT_QUERIED")
 public record UnwatchedResources(
     SortedMap<ObjectRef, ObjectLookup> objects,
     Reading<SortedSet<String>> schedulableNodes,

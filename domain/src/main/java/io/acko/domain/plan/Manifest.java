@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
@@ -18,6 +19,7 @@ import java.util.Map;
  * <p>It is annotated with its own hash. This detects a field that was removed from the manifest,
  * although the stored object still matches all remaining fields.
  */
+@Provisional(only = {"ref", "body"})
 public record Manifest(ObjectRef ref, JsonObject body) {
 
   /** The annotation that contains the hash. */

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.failure.ValidationFinding;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param warnings the validation warnings for the spec
  * @param pdbClosing the result of a dry run of the closed PDB, which only the status uses
  */
+@Provisional(only = {"observed", "plan", "breaker", "warnings", "at"})
 public record ReconcileDecision(
     ObservedCluster observed,
     ReconcileMode mode,

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.spec.ObjectKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param unfinishedWork one entry for each policy that needs a later reconcile, with the steps of
  *     this plan that it depends on
  */
+@Provisional(only = {"steps"})
 public record ReconcilePlan(
     List<PlannedStep> planned, List<WriteRetry> postponed, List<List<WriteStep>> unfinishedWork) {
 

@@ -1,9 +1,11 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import java.time.Instant;
 import java.util.Optional;
 
 /** When to reconcile the cluster again without a watch event. */
+@Provisional
 public record Requeue(Optional<Instant> at) {
 
   /** No timed reconcile; only a watch event starts the next one. */

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.ApiAnswer;
 import io.acko.domain.failure.ApiRequest;
 import io.acko.domain.failure.Failure;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The result of running a step. */
+@Provisional
 public sealed interface StepOutcome {
 
   /** The longest {@code Retry-After} that is honored. A longer one is assumed to be an error. */

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param problem what the status reports
  * @param recheck the delay before the next reconcile; empty if a watch event ends the wait
  */
+@Provisional(only = {"message"})
 public record WaitReason(Problem problem, Optional<Duration> recheck) {
   /** Creates a wait that concerns the whole cluster. */
   public WaitReason(Reason reason, String message, Optional<Duration> recheck) {

@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -8,6 +9,7 @@ import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 
 /** The observed UID and resourceVersion of an object. A write conflicts if either has changed. */
+@Provisional
 public record WritePrecondition(Uid uid, ResourceVersion version) {
   /** Returns the precondition that the object is still as it was observed. */
   public static WritePrecondition of(ObservedObject object) {

@@ -2,6 +2,7 @@ package io.acko.domain.plan;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A write to the API server or a command to Aerospike nodes, as part of a plan. */
+@Provisional
 public sealed interface WriteStep {
 
   /** Returns the object that the step changes or concerns. */

@@ -1,5 +1,6 @@
 package io.acko.domain.policy;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.plan.WaitReason;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The result of evaluating a {@link ReconcilePolicy}. */
+@Provisional
 public sealed interface PolicyResult {
 
   /** The observed state matches the desired state. */

@@ -2,6 +2,7 @@ package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
@@ -45,6 +46,7 @@ import java.util.function.BiPredicate;
  * @param specUnverified whether the spec is not in effect and no valid one is recorded to replace
  *     it
  */
+@Provisional(only = {"new", "observed", "now", "isStable"})
 public record ReconcileContext(
     SafetyContext safety, ReconcileDelays delays, ComputationCache cache, boolean specUnverified) {
 

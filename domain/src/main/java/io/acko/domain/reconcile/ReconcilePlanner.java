@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
@@ -44,6 +45,7 @@ import java.util.Optional;
  * <p>{@link #plan} plans the writes, and {@link #complete} evaluates their outcomes. The caller
  * runs the steps in between, so a reconcile can be previewed, replayed and simulated.
  */
+@Provisional(only = {"new", "plan"})
 public final class ReconcilePlanner {
   private final String operatorVersion;
   private final CircuitBreakerConfig defaultConfig;

@@ -1,8 +1,10 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.Provisional;
 import java.util.Comparator;
 
 /** The kind, namespace and name of a backup, restore or schedule. */
+@Provisional
 public record BackupKey(BackupKind kind, String namespace, String name)
     implements Comparable<BackupKey> {
 

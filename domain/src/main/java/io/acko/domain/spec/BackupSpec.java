@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonObject;
 import java.util.Optional;
 
@@ -9,6 +10,7 @@ import java.util.Optional;
  * @param destination empty if it is invalid
  * @param document the spec as the user wrote it
  */
+@Provisional
 public record BackupSpec(
     String clusterName,
     Optional<BackupDestination> destination,

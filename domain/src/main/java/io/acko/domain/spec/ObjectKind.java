@@ -1,11 +1,13 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.Provisional;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /** The kinds of Kubernetes object that the operator reads or writes. */
+@Provisional
 public enum ObjectKind {
   AEROSPIKE_CLUSTER("acko.io/v1alpha1", "AerospikeCluster", "aerospikeclusters"),
   SERVICE("v1", "Service", "services"),

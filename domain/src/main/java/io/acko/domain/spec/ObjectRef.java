@@ -1,6 +1,9 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.Provisional;
+
 /** A reference to an object in the cluster's namespace, by kind and name. */
+@Provisional
 public record ObjectRef(ObjectKind kind, String name) implements Comparable<ObjectRef> {
   @Override
   public int compareTo(ObjectRef other) {

@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.Provisional;
 import java.math.BigInteger;
 
 /**
@@ -8,6 +9,7 @@ import java.math.BigInteger;
  * <p>Versions of one kind are comparable since Kubernetes 1.35 (KEP-5504). A non-numeric version is
  * never considered newer, so a stale cache cannot appear fresh.
  */
+@Provisional
 public record ResourceVersion(String text) {
 
   /** Older than every other version. */

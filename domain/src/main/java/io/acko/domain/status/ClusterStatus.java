@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
@@ -34,6 +35,7 @@ import java.util.SortedMap;
  *     and during hibernation
  * @param problems most severe first
  */
+@Provisional(only = "phase")
 public record ClusterStatus(
     Optional<ClusterPhase> phase,
     String phaseReason,

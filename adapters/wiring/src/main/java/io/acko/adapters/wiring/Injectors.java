@@ -3,7 +3,7 @@ package io.acko.adapters.wiring;
 import com.google.inject.Binder;
 import com.google.inject.Binding;
 import com.google.inject.Guice;
-import com.google.inject.Key;
+import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.Singleton;
 import com.google.inject.Stage;
@@ -17,10 +17,8 @@ import com.google.inject.spi.ProviderInstanceBinding;
 import com.google.inject.util.Modules;
 import java.lang.reflect.Constructor;
 import java.util.List;
-import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates Guice injectors. No other class uses one. */
@@ -53,28 +51,32 @@ public final class Injectors {
 
   /**
    * Like {@link #wire(Module, Class)}, but the bindings of a user's modules replace those of the
-   * module. Each replaced binding stays available as {@link BuiltIn}.
+   * module. The built-in adapter of each port stays available as {@link BuiltIn}.
+   *
+   * @throws com.google.inject.CreationException if a user's binding replaces something other than a
+   *     port, or would have no effect
    */
   public static <T> T wire(Module module, List<Module> overrides, Class<T> type) {
-    // A user's modules may rely on Guice's defaults, such as just-in-time bindings.
-    List<Module> modules =
-        overrides.isEmpty()
-            ? List.of(STRICT, module)
-            : List.of(Binder::disableCircularProxies, override(module, overrides));
-    return Guice.createInjector(Stage.PRODUCTION, modules).getInstance(type);
-  }
-
-  private static Module override(Module module, List<Module> overrides) {
+    if (overrides.isEmpty()) {
+      return Guice.createInjector(Stage.PRODUCTION, STRICT, module).getInstance(type);
+    }
     List<Element> own = Elements.getElements(Stage.PRODUCTION, module);
     List<Element> users = Elements.getElements(Stage.PRODUCTION, overrides);
-    Set<Key<?>> replaced = bindings(users).map(Binding::getKey).collect(Collectors.toSet());
+    OverrideCheck check = new OverrideCheck(own, users);
+    check.requireReplaceable();
     Module builtIn =
         binder ->
             bindings(own)
-                .filter(binding -> replaced.contains(binding.getKey()))
-                .filter(binding -> binding.getKey().getAnnotationType() == null)
-                .forEach(binding -> bindAsBuiltIn(binder, binding));
-    return Modules.override(Elements.getModule(own), builtIn).with(Elements.getModule(users));
+                .filter(binding -> OverrideCheck.isPort(binding.getKey()))
+                .forEach(binding -> bindAsBuiltIn(binder, binding, check));
+    // A user's modules may rely on Guice's defaults, such as just-in-time bindings.
+    Injector injector =
+        Guice.createInjector(
+            Stage.PRODUCTION,
+            Binder::disableCircularProxies,
+            Modules.override(Elements.getModule(own), builtIn).with(Elements.getModule(users)));
+    check.requireInjected(injector.getAllBindings());
+    return injector.getInstance(type);
   }
 
   private static Stream<Binding<?>> bindings(List<Element> elements) {
@@ -82,9 +84,13 @@ public final class Injectors {
   }
 
   @SuppressWarnings("unchecked") // The constructor of a binding creates the type of its key.
-  private static <T> void bindAsBuiltIn(Binder binder, Binding<T> binding) {
+  private static <T> void bindAsBuiltIn(Binder binder, Binding<T> binding, OverrideCheck check) {
     LinkedBindingBuilder<T> builtIn =
         binder.withSource(binding.getSource()).bind(binding.getKey().withAnnotation(BuiltIn.class));
+    if (!check.isReplaced(binding.getKey())) {
+      builtIn.to(binding.getKey());
+      return;
+    }
     switch (binding) {
       case InstanceBinding<T> instance -> builtIn.toInstance(instance.getInstance());
       case LinkedKeyBinding<T> link -> builtIn.to(link.getLinkedKey());

@@ -1,5 +1,6 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.BackupMetadata;
@@ -15,6 +16,7 @@ import java.util.Map;
  * Reads and writes backups, restores and schedules. No method retries or throws. A write returns
  * {@link StepOutcome.Conflict} if its precondition fails.
  */
+@Provisional
 public interface BackupRepository {
 
   /** Returns a resource from a cache. The result is unknown while the cache is not synced. */

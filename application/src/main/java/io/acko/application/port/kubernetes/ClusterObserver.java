@@ -1,10 +1,12 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterKey;
 
 /** Reads an AerospikeCluster and its Kubernetes objects. Does not query the Aerospike nodes. */
+@Provisional
 public interface ClusterObserver {
 
   /**

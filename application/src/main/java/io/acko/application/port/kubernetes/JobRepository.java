@@ -1,5 +1,6 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedJob;
@@ -7,6 +8,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.Uid;
 
 /** Reads and writes the Jobs of backups, restores and schedules. No method retries or throws. */
+@Provisional
 public interface JobRepository {
 
   /**

@@ -1,10 +1,12 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.spec.ClusterKey;
 
 /** Reads resource versions without a cache, to verify the observed state before a disruption. */
+@Provisional
 public interface LiveVersionReader {
 
   /**

@@ -1,5 +1,6 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
@@ -10,6 +11,7 @@ import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
 
 /** Executes plan steps against the API server. */
+@Provisional
 public interface ResourceWriter {
 
   /**

@@ -1,11 +1,13 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.status.ClusterStatus;
 
 /** Writes the status of a cluster through the status subresource. */
+@Provisional
 public interface StatusWriter {
 
   /**

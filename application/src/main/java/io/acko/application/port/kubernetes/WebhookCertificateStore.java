@@ -1,5 +1,6 @@
 package io.acko.application.port.kubernetes;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
  * Stores the webhook's certificates and CA bundles, which all operator replicas share. No method
  * throws.
  */
+@Provisional
 public interface WebhookCertificateStore {
 
   /** Returns the stored keys and certificates. */

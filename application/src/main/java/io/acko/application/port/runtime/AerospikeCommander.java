@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
  * command with an {@link AdminCommandOutcome.Unknown} outcome may have been executed. The caller
  * must check that a command is safe.
  */
+@Provisional
 public interface AerospikeCommander {
 
   /**

@@ -1,5 +1,6 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** Reads the state of Aerospike nodes with info commands. */
+@Provisional
 public interface AerospikeInfoReader {
 
   /**

@@ -1,9 +1,11 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.Provisional;
 import java.time.Instant;
 import java.util.SortedMap;
 
 /** Publishes the validity of the webhook's certificates as metrics. */
+@Provisional
 public interface CertificateMetrics {
 
   /** The validity period of a certificate. */

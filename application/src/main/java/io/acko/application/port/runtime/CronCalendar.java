@@ -1,9 +1,11 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import java.time.Instant;
 
 /** Evaluates cron expressions with five fields. */
+@Provisional
 public interface CronCalendar {
 
   /**

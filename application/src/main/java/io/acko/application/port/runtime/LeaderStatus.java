@@ -1,6 +1,9 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.Provisional;
+
 /** Reports whether this operator replica is the leader and may write. */
+@Provisional
 public interface LeaderStatus {
 
   /**

@@ -1,10 +1,12 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Duration;
 import java.time.Instant;
 
 /** Runs reconciles and timers for the work queue. */
+@Provisional
 public interface ReconcileExecutor {
 
   /** Runs a reconcile asynchronously. Reconciles of different clusters run in parallel. */

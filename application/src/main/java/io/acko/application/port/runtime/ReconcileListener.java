@@ -1,5 +1,6 @@
 package io.acko.application.port.runtime;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.api.PublicApi;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
@@ -32,6 +33,7 @@ public interface ReconcileListener {
    * @param calls the port calls, in order
    */
   @PublicApi(only = {"key", "took", "earlyEndReason", "isInternalError"})
+  @Provisional(only = {"decision", "steps", "statusOutcome"})
   record ReconcileReport(
       ClusterKey key,
       Optional<ReconcileDecision> decision,
@@ -55,6 +57,7 @@ public interface ReconcileListener {
     }
 
     /** A step and its outcome. */
+    @Provisional
     public record StepRun(WriteStep step, StepOutcome outcome) {}
 
     /** The start and end time of one port call. */

@@ -1,8 +1,10 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.api.Provisional;
 import java.util.List;
 
 /** A command that changes the state of a running server, until the server restarts. */
+@Provisional
 public sealed interface AdminCommand {
 
   /**

@@ -1,8 +1,10 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 
 /** The outcome of a command that changes the state of a server. */
+@Provisional
 public sealed interface AdminCommandOutcome {
 
   /** The server responded {@code ok}, which it also does for some invalid values. */

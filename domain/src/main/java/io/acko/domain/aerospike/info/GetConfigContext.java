@@ -1,6 +1,9 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.api.Provisional;
+
 /** A part of a running server's configuration that one info command reads. */
+@Provisional
 public sealed interface GetConfigContext {
 
   /** The service section. */

@@ -1,11 +1,14 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.api.Provisional;
+
 /**
  * An error code of the info protocol. A server may return codes that are not listed here.
  *
  * <p>Some older commands return errors without a code. They are mapped to the equivalent code,
  * except {@link #NOT_PRINCIPAL}, for which the server has none.
  */
+@Provisional
 public record InfoErrorCode(int number) {
   /** The command must be sent to the principal node. */
   public static final InfoErrorCode NOT_PRINCIPAL = new InfoErrorCode(0);

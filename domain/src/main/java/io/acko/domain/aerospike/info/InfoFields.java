@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.Objects;
  * <p>Values are parsed strictly: a missing, repeated or malformed value is unknown. A response has
  * hundreds of fields and few are read, so this class indexes the text instead of splitting it.
  */
+@Provisional
 public final class InfoFields {
   private static final int BUCKETS = 256;
 

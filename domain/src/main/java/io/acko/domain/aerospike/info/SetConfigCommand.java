@@ -1,11 +1,14 @@
 package io.acko.domain.aerospike.info;
 
+import io.acko.domain.api.Provisional;
+
 /**
  * An info command that changes one value on a running server, until the server restarts.
  *
  * <p>Given several parameters, the server applies one and still responds {@code ok}, so each
  * command has only one (8.1.2).
  */
+@Provisional(only = "text")
 public record SetConfigCommand(InfoText command) {
   /**
    * Returns the command that sets a parameter. In a log sink, the name is that of a log context.

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps each rack's ConfigMap in sync with the spec. */
+@Provisional(only = {"new", "evaluate"})
 public final class ConfigMapPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {

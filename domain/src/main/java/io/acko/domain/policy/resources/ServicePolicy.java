@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
@@ -8,6 +9,7 @@ import io.acko.domain.policy.ReconcilePolicy;
  * Manages the headless Service, the per-pod Services and the seed Service. The mesh seeds are names
  * in the headless Service, so they must resolve before a pod is ready.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class ServicePolicy implements ReconcilePolicy {
 
   @Override

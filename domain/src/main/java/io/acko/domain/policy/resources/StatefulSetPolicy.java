@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.DefaultSecurityContext;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * Manages the StatefulSet of each rack and scales it up. The update strategy is {@code OnDelete},
  * because the StatefulSet controller would restart pods without waiting for migrations.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.ObservedPod;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * pod is not replaced for being unready, unless its local volume is lost, an operation names it, or
  * its Kubernetes node is blocked.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class RollingRestartPolicy implements ReconcilePolicy {
 
   @Override

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.observation.ObservedObject;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * removal loses a replica, so removing several at once can lose data. {@code StatefulSetPolicy}
  * scales up.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class ScaleDownPolicy implements ReconcilePolicy {
 
   @Override

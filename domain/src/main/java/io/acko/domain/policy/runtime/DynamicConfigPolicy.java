@@ -2,6 +2,7 @@ package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.disruption.facts.RevertedLimit;
 import io.acko.domain.observation.ObservedPod;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * responds {@code ok} to some values that it treats as 0. A pod's configuration hash changes only
  * after the read-back. If any node rejects the change, all nodes are rolled back.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class DynamicConfigPolicy implements ReconcilePolicy {
 
   @Override

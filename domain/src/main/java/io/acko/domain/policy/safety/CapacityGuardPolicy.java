@@ -1,5 +1,6 @@
 package io.acko.domain.policy.safety;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
  * Holds back a spec whose sizes or limits leave too little room for the records. This comes before
  * the ConfigMaps and any dynamic change, because a pod that is recreated starts with them.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class CapacityGuardPolicy implements ReconcilePolicy {
   private static final String NOT_APPLIED = "The spec is not applied: ";
   private static final Duration RECHECK = Duration.ofSeconds(10);

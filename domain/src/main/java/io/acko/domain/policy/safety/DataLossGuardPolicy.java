@@ -1,5 +1,6 @@
 package io.acko.domain.policy.safety;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static final String DROPPED = "may hold data but was removed from the spec. Add it back";
   private static final String ONLY_REPLICA_MOVED =

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.safety;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.json.JsonObject;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * fixed PDB would let a second drain remove the last replica. A whole rolling restart costs two
  * writes. A plain pod deletion bypasses the PDB.
  */
+@Provisional(only = {"new", "evaluate"})
 public final class PdbPolicy implements ReconcilePolicy {
 
   @Override

@@ -21,6 +21,8 @@ import io.acko.adapters.simulation.scenario.script.QuiescenceCheck;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptAction;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
+import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.api.Provisional;
 import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
@@ -153,7 +155,8 @@ public class SimulatedCluster {
   /**
    * Replaces adapters of the operator with the bindings of a Guice module, before the start. The
    * module is installed again whenever the operator restarts, and can inject the simulated adapter
-   * with {@link io.acko.adapters.wiring.BuiltIn}.
+   * with {@link io.acko.adapters.wiring.BuiltIn}. The start fails if the module binds a port that
+   * the simulated operator does not call, or a part of the operator that is not a port.
    */
   public SimulatedCluster with(Module module) {
     settings().modules.add(module);
@@ -446,6 +449,29 @@ public class SimulatedCluster {
     }
     requireNoLoss();
     return this;
+  }
+
+  /**
+   * Requests a run of the use case {@code ReconcileCluster}, lets time pass until it has ended, and
+   * returns its result. A run that ends before it has planned, or whose cache does not yet show
+   * your last change, does not count. The report therefore always has a decision.
+   *
+   * @throws IllegalStateException if the operator is not running or the cluster does not exist
+   */
+  @Provisional
+  public ReconcileRunResult reconcile() {
+    Optional<StoredObject> stored = env().user().cluster();
+    if (stored.isEmpty()) {
+      throw new IllegalStateException("the cluster does not exist; call start() first");
+    }
+    if (!env().operator().isAlive()) {
+      throw new IllegalStateException("the operator is not running; call startOperator() first");
+    }
+    NextReconcile next = new NextReconcile(stored.get().resourceVersion());
+    env().operator().addListener(next);
+    env().operator().enqueue(key);
+    runUntil(() -> next.result().isPresent(), timeout);
+    return next.result().orElseThrow(() -> failure("no reconcile made a plan within " + timeout));
   }
 
   // Observations

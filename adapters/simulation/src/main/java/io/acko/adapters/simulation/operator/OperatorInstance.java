@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.application.port.runtime.ReconcileExecutor;
 import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
+import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.queue.ReconcileLoop;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
@@ -35,6 +36,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private final ReconcilePlanner planner;
   private final ReconcileCluster reconcile;
   private final ReconcileLoop loop;
+  private final TimeSource time;
   private final Map<ClusterKey, IoRequest> pendingRequests = new TreeMap<>();
   private Instant pausedUntil = Instant.MIN;
   private boolean alive = true;
@@ -47,8 +49,12 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     this.random = engine.seed().stream("latency" + operator.kubernetes().api().calls());
     this.process = operator.connect(this::changed);
     this.planner = reconciliation;
-    this.reconcile = new SimulationModule(operator, process).wire(reconciliation);
-    this.loop = new ReconcileLoop(reconcile, this, operator.clock(), this, ReconcileDelays.DEFAULT);
+    SimulationModule.Wired wired =
+        new SimulationModule(operator, process, this).wire(reconciliation);
+    this.reconcile = wired.reconcile();
+    this.time = wired.time();
+    // The executor is not replaceable, because it is what makes a run deterministic.
+    this.loop = new ReconcileLoop(reconcile, this, time, wired.listener(), ReconcileDelays.DEFAULT);
   }
 
   List<IoRequest> pendingRequests() {
@@ -60,7 +66,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     process.close();
   }
 
-  private void changed(ClusterKey key) {
+  void changed(ClusterKey key) {
     if (alive) {
       loop.changed(key);
     }
@@ -70,7 +76,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   @Override
   public void start(ClusterKey key, Runnable reconcileRun) {
     operator.listeners().forEach(watch -> watch.onReconcileStart(key));
-    proceed(key, new SuspendedReconcile(key, planner, loop.memoryOf(key), operator.clock().now()));
+    proceed(key, new SuspendedReconcile(key, planner, loop.memoryOf(key), time.now()));
   }
 
   /** A poll only reads, so it needs no fault points of its own. */
@@ -82,7 +88,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   @Override
   public void wakeAt(Instant at, Runnable wake) {
     long mine = ++wakes;
-    Instant now = operator.clock().now();
+    Instant now = time.now();
     // Round up, so that the timer never fires early.
     Duration wait = at.isAfter(now) ? Duration.between(now, at).plusMillis(1) : Duration.ZERO;
     after(
@@ -160,7 +166,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void deliver(ClusterKey key, SuspendedReconcile reconcileRun, IoResponse response) {
-    reconcileRun.respond(response, operator.clock().now());
+    reconcileRun.respond(response, time.now());
     proceed(key, reconcileRun);
   }
 

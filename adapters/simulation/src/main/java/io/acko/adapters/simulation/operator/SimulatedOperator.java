@@ -89,6 +89,11 @@ public final class SimulatedOperator {
     }
   }
 
+  /** Makes a reconcile of the cluster due, as a watch event does. */
+  public void enqueue(ClusterKey key) {
+    instance.ifPresent(one -> one.changed(key));
+  }
+
   /** Kills the process and starts a new one after a delay. */
   public void crash() {
     if (instance.isPresent()) {

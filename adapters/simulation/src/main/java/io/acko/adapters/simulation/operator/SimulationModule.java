@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.operator;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
 import com.google.inject.util.Modules;
 import io.acko.adapters.wiring.CoreModule;
 import io.acko.adapters.wiring.Injectors;
@@ -14,6 +15,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.runtime.AerospikeCommander;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.port.runtime.LeaderStatus;
+import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
@@ -22,18 +24,22 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 public final class SimulationModule extends AbstractModule {
   private final SimulatedOperator operator;
   private final KubernetesPorts kubernetes;
+  private final ReconcileListener listener;
 
-  SimulationModule(SimulatedOperator operator, KubernetesPorts kubernetes) {
+  /** What a process takes from the wiring, so that it calls the adapters of a user's modules. */
+  record Wired(ReconcileCluster reconcile, ReconcileListener listener, TimeSource time) {}
+
+  SimulationModule(
+      SimulatedOperator operator, KubernetesPorts kubernetes, ReconcileListener listener) {
     this.operator = operator;
     this.kubernetes = kubernetes;
+    this.listener = listener;
   }
 
   /** Wires the same core as {@code acko run} for one process of the simulated operator. */
-  ReconcileCluster wire(ReconcilePlanner planner) {
+  Wired wire(ReconcilePlanner planner) {
     return Injectors.wire(
-        Modules.combine(new CoreModule(planner), this),
-        operator.overrides(),
-        ReconcileCluster.class);
+        Modules.combine(new CoreModule(planner), this), operator.overrides(), Wired.class);
   }
 
   @Override
@@ -49,5 +55,11 @@ public final class SimulationModule extends AbstractModule {
     bind(AerospikeCommander.class).toInstance(operator.aerospike().nodes());
     bind(LeaderStatus.class).toInstance(operator.leadership());
     bind(TimeSource.class).toInstance(operator.clock());
+    bind(ReconcileListener.class).toInstance(listener);
+  }
+
+  @Provides
+  static Wired wired(ReconcileCluster reconcile, ReconcileListener listener, TimeSource time) {
+    return new Wired(reconcile, listener, time);
   }
 }

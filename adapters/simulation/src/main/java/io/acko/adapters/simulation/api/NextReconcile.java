@@ -1,0 +1,44 @@
+package io.acko.adapters.simulation.api;
+
+import io.acko.adapters.simulation.operator.OperatorListener;
+import io.acko.application.reconcile.ReconcileRunResult;
+import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ResourceVersion;
+import java.util.Optional;
+
+/**
+ * Keeps the result of the first reconcile that starts from now on, and plans from a version of the
+ * cluster resource or a later one.
+ */
+final class NextReconcile implements OperatorListener {
+  private final ResourceVersion version;
+  private boolean started;
+  private Optional<ReconcileRunResult> result = Optional.empty();
+
+  NextReconcile(ResourceVersion version) {
+    this.version = version;
+  }
+
+  Optional<ReconcileRunResult> result() {
+    return result;
+  }
+
+  @Override
+  public void onReconcileStart(ClusterKey key) {
+    started = true;
+  }
+
+  @Override
+  public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
+    if (started
+        && result.isEmpty()
+        && end.report().decision().filter(this::isCurrent).isPresent()) {
+      result = Optional.of(end);
+    }
+  }
+
+  private boolean isCurrent(ReconcileDecision decision) {
+    return decision.observed().resource().version().isAtLeast(version);
+  }
+}
