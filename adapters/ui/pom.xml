@@ -26,5 +26,11 @@
       <artifactId>acko-adapter-crd</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <!-- Only for FileOptions. The modules that have commands depend on picocli themselves. -->
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 </project>

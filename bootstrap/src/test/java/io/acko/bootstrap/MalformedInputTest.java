@@ -184,13 +184,11 @@ class MalformedInputTest {
   void reportsInvalidKeysWithLineNumber() {
     CliRunner.Result result =
         new CliRunner()
-            .withStdin(OURS + "kind: AerospikeCluster,\n spec: {[a, b]: 1,\n <<: {size: 3}}}")
+            .withStdin(OURS + "kind: AerospikeCluster,\n spec: {[a, b]: 1,\n '<<': {size: 3}}}")
             .run("validate", "-f", "-");
 
     assertThat(result.code()).isEqualTo(1);
-    assertThat(result.out())
-        .contains("spec.[a, b]")
-        .contains("<stdin>:3  error  spec.<<", "repeat the values");
+    assertThat(result.out()).contains("spec.[a, b]").contains("<stdin>:3  error  spec.<<");
   }
 
   @Test
@@ -287,7 +285,7 @@ class MalformedInputTest {
     CliRunner.Result result = new CliRunner().run("explain", field);
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).hasLineCount(1).containsAnyOf("try spec", "did you mean");
+    assertThat(result.err()).hasLineCount(1).containsAnyOf("acko explain spec", "did you mean");
   }
 
   private CliRunner.Result simulated(String command, String text) throws IOException {

@@ -47,4 +47,19 @@ public record ChangePreview(
     }
     return forecast.steps().known().isPresent() ? PlanVerdict.WOULD_PROCEED : PlanVerdict.UNKNOWN;
   }
+
+  /** Returns the preview for a manifest that allows data loss in these Aerospike namespaces. */
+  public ChangePreview withConsentFor(List<String> namespaces) {
+    return new ChangePreview(
+        key,
+        observed,
+        desired,
+        next,
+        then,
+        rejection,
+        configuration,
+        pods,
+        risks.stream().map(risk -> risk.withConsentFor(namespaces)).toList(),
+        forecast);
+  }
 }

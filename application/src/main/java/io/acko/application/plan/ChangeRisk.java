@@ -1,5 +1,7 @@
 package io.acko.application.plan;
 
+import java.util.Collection;
+
 /**
  * A risk that the user should know about before applying a change.
  *
@@ -14,9 +16,21 @@ public record ChangeRisk(Type type, String where, String what) {
     DOWNTIME,
     /** Data could be lost. */
     DATA_LOSS,
+    /**
+     * An edit would evict records, so the operator applies it only if the user allows data loss.
+     */
+    NEEDS_CONSENT,
     /** Deleted records could return. */
     DELETED_RECORDS,
     /** The cluster has this risk already, and the change does not add to it. */
     EXISTING
+  }
+
+  /** Returns this risk for a user who allows data loss in these Aerospike namespaces. */
+  ChangeRisk withConsentFor(Collection<String> namespaces) {
+    boolean isAllowed = namespaces.stream().anyMatch(name -> where.equals("namespace " + name));
+    return type == Type.NEEDS_CONSENT && isAllowed
+        ? new ChangeRisk(Type.DATA_LOSS, where, what)
+        : this;
   }
 }

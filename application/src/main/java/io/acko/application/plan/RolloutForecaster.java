@@ -70,7 +70,9 @@ public final class RolloutForecaster {
     waits.addAll(failingPods());
     waits.addAll(walk.waits());
     List<ChangeRisk> risks = new ArrayList<>(walk.downtime());
-    walk.steps().forEach(step -> risks.addAll(risks(step)));
+    boolean isSpecHeld =
+        waits.stream().anyMatch(wait -> wait.reason() == Reason.SPEC_WOULD_LOSE_DATA);
+    walk.steps().forEach(step -> risks.addAll(risks(step, isSpecHeld)));
     if (usage.known().isEmpty()) {
       risks.addAll(possibleEvictions(stored));
     }
@@ -152,7 +154,7 @@ public final class RolloutForecaster {
     return pods.stream().anyMatch(pod -> pod.stops() && pod.pod().equals(name));
   }
 
-  private List<ChangeRisk> risks(Assessment step) {
+  private List<ChangeRisk> risks(Assessment step, boolean isSpecHeld) {
     List<ChangeRisk> risks = new ArrayList<>();
     for (Usage breach : step.breaches()) {
       String where = "namespace " + breach.namespace();
@@ -161,7 +163,9 @@ public final class RolloutForecaster {
           step.change() == Assessment.Change.LIMITS
               && context.dataLossOverride().covered().contains(breach.namespace());
       if (breach.evicts() && !isCache(breach.namespace())) {
-        risks.add(new ChangeRisk(ChangeRisk.Type.DATA_LOSS, where, "evicts records " + figure));
+        risks.add(
+            new ChangeRisk(
+                evictionType(breach.namespace(), isSpecHeld), where, "evicts records " + figure));
       } else if (!breach.evicts() && isAllowedLimit) {
         risks.add(new ChangeRisk(ChangeRisk.Type.DOWNTIME, where, "rejects writes " + figure));
       }
@@ -178,10 +182,19 @@ public final class RolloutForecaster {
         .map(
             name ->
                 new ChangeRisk(
-                    ChangeRisk.Type.DATA_LOSS,
+                    evictionType(name, /* isGuarded= */ dependsOnUsage()),
                     "namespace " + name,
                     "evicts sooner with the new size, threshold or replication factor, and its usage is unknown"))
         .toList();
+  }
+
+  /**
+   * An eviction is guarded if the operator leaves the spec unapplied while records would be lost.
+   */
+  private ChangeRisk.Type evictionType(String namespace, boolean isGuarded) {
+    return isGuarded && !context.dataLossOverride().covers(namespace)
+        ? ChangeRisk.Type.NEEDS_CONSENT
+        : ChangeRisk.Type.DATA_LOSS;
   }
 
   private boolean isCache(String namespace) {

@@ -24,7 +24,8 @@ record SettingReader(Map<Setting, String> given) {
   }
 
   Optional<Path> file(Setting setting) {
-    return text(setting).map(value -> readable(setting, value));
+    // An empty value is an error, because the default may lead to another Kubernetes cluster.
+    return Optional.ofNullable(given.get(setting)).map(value -> readable(setting, value.strip()));
   }
 
   private static Path readable(Setting setting, String value) {
@@ -36,6 +37,11 @@ record SettingReader(Map<Setting, String> given) {
   }
 
   List<String> namespaces(Setting setting) {
+    String list = text(setting).orElse("");
+    // A list of unset shell variables would otherwise select all namespaces.
+    if (list.matches("[,\\s]+")) {
+      throw invalid(setting, list, "a list with at least one namespace");
+    }
     return text(setting).stream()
         .flatMap(value -> Arrays.stream(value.split(",", -1)))
         .map(String::strip)

@@ -79,7 +79,7 @@ enum CrossFieldRules implements ConfigRule {
   NAMESPACE_REPEATED(
       "config-namespace-repeated",
       "namespaces[*].name",
-      "{{}} duplicate namespace",
+      "duplicate namespace '{}'",
       "give each namespace a unique name"),
   REPLICATION_FACTOR(
       "config-replication-factor",
@@ -95,32 +95,32 @@ enum CrossFieldRules implements ConfigRule {
   NO_STORAGE_ENGINE(
       "config-no-storage-engine",
       "namespaces[*].storage-engine",
-      "{{}} must configure 'storage-engine'",
+      "namespace '{}' must configure 'storage-engine'",
       "add a storage-engine with type memory or device"),
   NO_DATA_SIZE(
       "config-no-data-size",
       "namespaces[*].storage-engine.data-size",
-      "{{}} must configure 'data-size' if not using storage backing",
+      "namespace '{}' must configure 'data-size' if not using storage backing",
       "set data-size to at least 512M"),
   DATA_SIZE_WITH_BACKING(
       "config-data-size-with-backing",
       "namespaces[*].storage-engine.data-size",
-      "{{}} can't configure 'data-size' if using storage backing",
+      "namespace '{}' can't configure 'data-size' if using storage backing",
       "remove it (the file or device determines the size)"),
   FLUSH_SIZE_WITHOUT_BACKING(
       "config-flush-size-without-backing",
       "namespaces[*].storage-engine.flush-size",
-      "{{}} can't configure 'flush-size' if not using storage backing",
+      "namespace '{}' can't configure 'flush-size' if not using storage backing",
       "remove it"),
   NO_BACKING(
       "config-no-backing",
       "namespaces[*].storage-engine",
-      "{{}} has no devices or files",
+      "namespace '{}' has no devices or files",
       "set file and filesize, or set device"),
   NO_FILESIZE(
       "config-no-filesize",
       "namespaces[*].storage-engine.filesize",
-      "{{}} must configure 'filesize' if using storage files",
+      "namespace '{}' must configure 'filesize' if using storage files",
       "set filesize to a value from 128M to 2T"),
   FILESIZE_WITHOUT_FILE(
       "config-filesize-without-file",

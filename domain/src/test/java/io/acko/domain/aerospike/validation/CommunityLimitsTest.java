@@ -23,7 +23,7 @@ class CommunityLimitsTest {
         .containsExactly("has 3 namespaces, but Community Edition allows only 2");
     assertThat(ConfigValidations.errors(namespaces("a", "a")))
         .extracting(ValidationFinding::message)
-        .containsExactly("{a} duplicate namespace");
+        .containsExactly("duplicate namespace 'a'");
   }
 
   private static JsonObject namespaces(String... names) {

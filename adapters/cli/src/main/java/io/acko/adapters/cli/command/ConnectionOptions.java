@@ -11,13 +11,13 @@ final class ConnectionOptions {
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
       description = "Namespace of the cluster (default: from the kubeconfig context).")
-  private String namespace = "";
+  private Optional<String> namespace = Optional.empty();
 
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
       description = "Kubeconfig file (default: ACKO_KUBECONFIG, then the same as kubectl).")
-  private String kubeconfig = "";
+  private Optional<String> kubeconfig = Optional.empty();
 
   @Option(
       names = "--context",
@@ -27,16 +27,21 @@ final class ConnectionOptions {
 
   /** Opens a connection, which the caller must close. */
   CliServices open(CliEnvironment env) {
-    return env.connector().connect(kubeconfig(), context);
+    return env.connector().connect(kubeconfig, context);
   }
 
   /** Returns whether any API server is configured, reachable or not. */
   boolean isConfigured(CliEnvironment env) {
-    return context.isPresent() || env.connector().isConfigured(kubeconfig());
+    return context.isPresent() || env.connector().isConfigured(kubeconfig);
+  }
+
+  /** Returns whether an option names an API server. */
+  boolean selectsServer() {
+    return context.isPresent() || kubeconfig.isPresent();
   }
 
   ClusterKey key(CliServices services, String name) {
-    if (name.contains("/")) {
+    if (name.isBlank() || name.contains("/")) {
       throw new UsageException(
           "'" + name + "' is not a cluster name; specify only the name, and the namespace with -n");
     }
@@ -44,18 +49,18 @@ final class ConnectionOptions {
   }
 
   String namespace(CliServices services) {
-    return namespace.isEmpty() ? services.namespace() : namespace;
+    return namespaceOr(services.namespace());
   }
 
   Optional<String> explicitNamespace() {
-    return namespace.isEmpty() ? Optional.empty() : Optional.of(namespace);
+    // An unset shell variable must not select a cluster in another namespace.
+    if (namespace.filter(String::isBlank).isPresent()) {
+      throw new UsageException("--namespace is empty; specify a namespace, or omit the option");
+    }
+    return namespace;
   }
 
   String namespaceOr(String fallback) {
-    return namespace.isEmpty() ? fallback : namespace;
-  }
-
-  private Optional<String> kubeconfig() {
-    return kubeconfig.isEmpty() ? Optional.empty() : Optional.of(kubeconfig);
+    return explicitNamespace().orElse(fallback);
   }
 }

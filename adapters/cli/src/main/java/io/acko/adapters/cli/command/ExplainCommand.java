@@ -33,10 +33,11 @@ public final class ExplainCommand extends CliCommand {
     }
     List<String> similar = explanation.similar();
     throw new UsageException(
-        "unknown name "
+        "unknown name '"
             + field
+            + "'"
             + (similar.isEmpty()
-                ? "; try spec, or a parameter such as proto-fd-max"
+                ? "; run acko explain spec to list the fields, or name an Aerospike parameter such as proto-fd-max, or a reason from acko status"
                 : "; did you mean " + String.join(", ", similar) + "?"));
   }
 }

@@ -3,9 +3,10 @@ package io.acko.adapters.cli.command;
 import io.acko.adapters.cli.command.PlanSimulator.SimulatedCluster;
 import io.acko.adapters.cli.output.PlanDocument;
 import io.acko.adapters.cli.output.PlanPrinter;
-import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.adapters.cli.output.SimulatedChangePrinter;
 import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
@@ -14,7 +15,9 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.ArrayList;
@@ -22,8 +25,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,15 +38,13 @@ import picocli.CommandLine.Option;
     name = "plan",
     description = {
       "Preview what applying a file would do to a cluster.",
-      "Reads the live cluster and changes nothing. With --simulate, or without a "
-          + "kubeconfig, it uses a simulated cluster whose current spec is --from (or the"
-          + " first of two specs in -f)."
+      "Reads the live cluster and changes nothing. With --from or --simulate, it uses a simulated cluster whose current spec is --from (or the first of two specs in FILE)."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:the change would proceed, and no risk of data loss was found",
       "1:the spec would be rejected, or the cluster cannot be read",
-      "2:invalid file or option",
+      "2:invalid file or option, or no kubeconfig",
       "4:the operator would wait for a person",
       "6:the change could lose data",
       "7:the result depends on the usage, which is unknown"
@@ -51,6 +54,7 @@ public final class PlanCommand extends CliCommand {
   private static final int EXIT_WOULD_WAIT = 4;
   private static final int EXIT_COULD_LOSE_DATA = 6;
   private static final int EXIT_UNKNOWN = 7;
+  private static final String UNKNOWN_SETTING_RULE = "config-left-to-server";
 
   private final PlanDocument results = new PlanDocument();
 
@@ -78,20 +82,51 @@ public final class PlanCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    if (simulate || from.isPresent()) {
-      return simulated("(simulated cluster)");
+    if (isSimulated() && connection.selectsServer()) {
+      throw new UsageException(
+          "--from and --simulate read no live cluster; omit them, or omit --kubeconfig and --context");
     }
-    return connection.isConfigured(env)
-        ? planLive()
-        : simulated("(simulated cluster, no kubeconfig found)");
+    List<ParsedResource> given = InputFiles.read(files.names(), env.input());
+    return isSimulated() ? simulated(given) : planLive(given);
   }
 
-  private int planLive() {
+  private boolean isSimulated() {
+    return simulate || from.isPresent();
+  }
 
+  private List<InputCluster> clusters(List<ParsedResource> given, String namespace) {
+    List<InputCluster> clusters = InputCluster.all(given, namespace, files.text());
+    for (InputCluster cluster : clusters) {
+      if (connection.explicitNamespace().isPresent()
+          && !cluster.key().namespace().equals(namespace)) {
+        throw new UsageException(
+            "%s: the namespace is %s, but -n is %s; use the same in both, or omit -n"
+                .formatted(
+                    cluster.resource().location("metadata.namespace"),
+                    cluster.key().namespace(),
+                    namespace));
+      }
+    }
+    List<ParsedResource> planned = clusters.stream().map(InputCluster::resource).toList();
+    List<String> skipped =
+        given.stream()
+            .filter(one -> !planned.contains(one))
+            .map(one -> one.kind() + "/" + one.name())
+            .toList();
+    results.addSkipped(skipped);
+    if (!skipped.isEmpty() && !output.isJson()) {
+      writer().text("", "changes of these objects are not planned: " + String.join(", ", skipped));
+    }
+    return clusters;
+  }
+
+  private int planLive(List<ParsedResource> given) {
+    if (!connection.isConfigured(env)) {
+      throw new UsageException(
+          "no kubeconfig was found, so the live cluster cannot be read; specify --kubeconfig FILE, or plan without a cluster: --from FILE names the current spec, and --simulate plans a new cluster");
+    }
     try (CliServices services = connection.open(env)) {
-      List<InputCluster> clusters =
-          InputCluster.all(files.read(env), connection.namespace(services), files.text());
-      for (InputCluster cluster : clusters) {
+      for (InputCluster cluster : clusters(given, connection.namespace(services))) {
 
         switch (services.reader().stored(cluster.key())) {
           case ReadResult.Unknown<JsonObject>(String why) -> unreadable(cluster.key(), why);
@@ -112,7 +147,8 @@ public final class PlanCommand extends CliCommand {
     printPlan(
         services.plan().plan(cluster.key(), desired),
         preview -> PlanPrinter.live(preview, env.time().now()),
-        cluster.key(),
+        cluster,
+        stored,
         () ->
             env.simulator()
                 .map(
@@ -120,29 +156,30 @@ public final class PlanCommand extends CliCommand {
                         simulator.start(
                             cluster.key(),
                             cluster.validator().templateValues(),
-                            stored.map(PlanCommand::spec))),
-        simulated -> simulated.apply(desired, cluster.allowedLosses(stored)));
+                            stored.map(PlanCommand::spec))));
   }
 
-  private int simulated(String how) {
+  private int simulated(List<ParsedResource> resources) {
     if (env.simulator().isEmpty()) {
       spec.commandLine().getErr().println(MissingSimulatorCommand.MESSAGE);
       return MissingSimulatorCommand.EXIT_CODE;
     }
     String namespace = connection.namespaceOr("default");
-    List<InputCluster> given = InputCluster.all(files.read(env), namespace, files.text());
+    List<InputCluster> given = clusters(resources, namespace);
     List<Change> changes =
-        from.isPresent() ? paired(read(from.get(), namespace), given) : consecutive(given);
+        from.isPresent()
+            ? paired(read(from.get(), namespace), given, namespace)
+            : consecutive(given);
 
     for (Change version : changes) {
-      simulated(env.simulator().get(), version, how);
+      simulated(env.simulator().get(), version);
     }
     return finish();
   }
 
   private int finish() {
     if (output.isJson()) {
-      printJson(results.toJson());
+      printJson(results.toJson().with("simulated", JsonValue.of(isSimulated())));
     }
     return switch (results.verdict()) {
       case WOULD_PROCEED -> 0;
@@ -153,7 +190,7 @@ public final class PlanCommand extends CliCommand {
     };
   }
 
-  private void simulated(PlanSimulator simulator, Change version, String how) {
+  private void simulated(PlanSimulator simulator, Change version) {
     Optional<JsonObject> before = version.before().map(old -> old.withDefaults(Optional.empty()));
     ClusterSpec desired = version.after().spec(before);
     if (!isAllowed(version.after(), before)) {
@@ -161,14 +198,13 @@ public final class PlanCommand extends CliCommand {
     }
     ClusterKey key = version.after().key();
     SimulatedCluster simulation =
-        simulator.start(
-            key, version.after().validator().templateValues(), before.map(PlanCommand::spec));
+        simulator.start(key, version.templates(), before.map(PlanCommand::spec));
     printPlan(
         simulation.plan(desired),
-        preview -> PlanPrinter.simulated(preview, how),
-        key,
-        () -> Optional.of(simulation),
-        simulated -> simulated.apply(desired, version.after().allowedLosses(before)));
+        PlanPrinter::simulated,
+        version.after(),
+        before,
+        () -> Optional.of(simulation));
   }
 
   private static ClusterSpec spec(JsonObject object) {
@@ -178,29 +214,45 @@ public final class PlanCommand extends CliCommand {
   private void printPlan(
       Reading<ChangePreview> result,
       Function<ChangePreview, PlanPrinter> printer,
-      ClusterKey key,
-      Supplier<Optional<SimulatedCluster>> simulation,
-      Function<SimulatedCluster, SimulatedChange> rollout) {
+      InputCluster cluster,
+      Optional<JsonObject> before,
+      Supplier<Optional<SimulatedCluster>> simulation) {
     if (result instanceof Reading.Unknown<ChangePreview>(String why)) {
-      unreadable(key, why);
+      unreadable(cluster.key(), why);
       return;
     }
-    ChangePreview preview = result.known().orElseThrow();
+    ChangePreview preview =
+        result.known().orElseThrow().withConsentFor(cluster.allowedLosses(before));
     results.add(preview);
     if (output.isJson()) {
       return;
     }
+    List<String> unknownSettings = unknownSettings(cluster);
     PlanPrinter plan = printer.apply(preview);
     plan.printChange(writer());
     // Without the records, the simulation would complete a rollout that has to wait.
-    if (!noSimulation && preview.forecast().waits().isEmpty()) {
+    boolean showsRollout = !noSimulation && preview.forecast().waits().isEmpty();
+    if (showsRollout && !unknownSettings.isEmpty()) {
+      skipSimulation(
+          "the simulated server does not know %s. Only the real server can show whether it accepts that, and the verdict below assumes that it does"
+              .formatted(String.join(", ", unknownSettings)));
+    } else if (showsRollout) {
       simulation
           .get()
           .ifPresentOrElse(
-              cluster -> simulateRollout(cluster, rollout),
+              simulated -> simulateRollout(simulated, cluster, before),
               () -> skipSimulation(MissingSimulatorCommand.MESSAGE));
     }
     plan.printConclusion(writer());
+  }
+
+  private static List<String> unknownSettings(InputCluster cluster) {
+    return cluster.validateWithTemplate(Optional.empty()).stream()
+        .flatMap(result -> result.problems().stream())
+        .filter(finding -> finding.rule().equals(UNKNOWN_SETTING_RULE))
+        .map(ValidationFinding::path)
+        .distinct()
+        .toList();
   }
 
   private void unreadable(ClusterKey key, String why) {
@@ -209,12 +261,15 @@ public final class PlanCommand extends CliCommand {
   }
 
   private void simulateRollout(
-      SimulatedCluster cluster, Function<SimulatedCluster, SimulatedChange> rollout) {
-    cluster
+      SimulatedCluster simulated, InputCluster cluster, Optional<JsonObject> before) {
+    simulated
         .problem()
         .ifPresentOrElse(
             this::skipSimulation,
-            () -> new SimulatedChangePrinter(rollout.apply(cluster)).print(writer()));
+            () ->
+                new SimulatedChangePrinter(
+                        simulated.apply(cluster.spec(before), cluster.allowedLosses(before)))
+                    .print(writer()));
   }
 
   private void skipSimulation(String reason) {
@@ -224,15 +279,16 @@ public final class PlanCommand extends CliCommand {
   }
 
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
-    ValidationResult validated = cluster.validate(before);
-    boolean rejected = validated.errors() > 0;
-    if (!validated.problems().isEmpty()) {
+    List<ValidationResult> validated = cluster.validateWithTemplate(before);
+    results.addValidated(validated);
+    boolean rejected = validated.stream().anyMatch(result -> result.errors() > 0);
+    if (validated.stream().anyMatch(result -> !result.problems().isEmpty())) {
       TextWriter writer = rejected || output.isJson() ? errors() : writer();
       if (rejected) {
         writer.line(cluster.key() + " would be rejected:");
-        results.addError(cluster.key(), "would be rejected; the findings are on standard error");
+        results.addError(cluster.key(), "would be rejected; the findings are in the field objects");
       }
-      new ValidationPrinter(List.of(validated), List.of()).print(writer);
+      new ValidationPrinter(validated, List.of()).print(writer);
       writer.blank();
     }
     return !rejected;
@@ -243,10 +299,30 @@ public final class PlanCommand extends CliCommand {
   }
 
   /** One spec change. {@code before} is empty for a new cluster. */
-  private record Change(Optional<InputCluster> before, InputCluster after) {}
+  private record Change(Optional<InputCluster> before, InputCluster after) {
+    /**
+     * A cluster keeps its copy of an edited template, so the current version of a template counts.
+     */
+    Map<String, JsonObject> templates() {
+      Map<String, JsonObject> templates = new TreeMap<>(after.validator().templateValues());
+      before.ifPresent(old -> templates.putAll(old.validator().templateValues()));
+      Optional<String> missing =
+          Stream.concat(before.stream(), Stream.of(after))
+              .flatMap(cluster -> cluster.templateName().stream())
+              .filter(name -> !templates.containsKey(name))
+              .findFirst();
+      if (missing.isPresent()) {
+        throw new UsageException(
+            "%s uses the template '%s', which is not in the input files; add the file that has it"
+                .formatted(after.key(), missing.get()));
+      }
+      return templates;
+    }
+  }
 
   /** Pairs old and new clusters by namespace and name. */
-  private static List<Change> paired(List<InputCluster> olds, List<InputCluster> news) {
+  private static List<Change> paired(
+      List<InputCluster> olds, List<InputCluster> news, String namespace) {
     List<ClusterKey> known = olds.stream().map(InputCluster::key).toList();
     if (news.stream().noneMatch(after -> known.contains(after.key()))) {
       throw new UsageException(
@@ -254,6 +330,10 @@ public final class PlanCommand extends CliCommand {
               + known
               + "; use the same name and namespace in both, or omit --from to plan a new cluster");
     }
+    FromOption.requireSameNamespaces(
+        news.stream().map(InputCluster::resource).toList(),
+        olds.stream().map(InputCluster::resource).toList(),
+        namespace);
     List<Change> changes = new ArrayList<>();
     for (InputCluster after : news) {
       changes.add(

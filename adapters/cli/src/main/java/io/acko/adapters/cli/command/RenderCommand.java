@@ -1,8 +1,11 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.ValidationPrinter;
+import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputCluster;
+import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.RenderedManifests;
@@ -45,8 +48,9 @@ public final class RenderCommand extends CliCommand {
 
   @Override
   public Integer call() {
+    List<ParsedResource> given = InputFiles.read(files.names(), env.input());
     boolean all = true;
-    for (InputCluster cluster : InputCluster.all(files.read(env), namespace, files.text())) {
+    for (InputCluster cluster : InputCluster.all(given, namespace, files.text())) {
       all &= render(cluster);
     }
     out().flush();
@@ -54,6 +58,12 @@ public final class RenderCommand extends CliCommand {
   }
 
   private boolean render(InputCluster cluster) {
+    List<ValidationResult> validated = cluster.validateWithTemplate(Optional.empty());
+    if (validated.stream().anyMatch(result -> result.errors() > 0)) {
+      errors().line(cluster.key() + ": nothing would be applied");
+      new ValidationPrinter(validated, List.of()).print(errors());
+      return false;
+    }
     ClusterSpec desired = cluster.spec(Optional.empty());
     RenderedManifests rendered =
         RenderedManifests.of(
@@ -98,12 +108,7 @@ public final class RenderCommand extends CliCommand {
   private boolean rejected(InputCluster cluster, Failure rejection) {
     TextWriter writer = errors();
     writer.line(cluster.key() + ": nothing would be applied");
-    ValidationResult validated = cluster.validate(Optional.empty());
-    if (validated.errors() > 0) {
-      new ValidationPrinter(List.of(validated), List.of()).print(writer);
-    } else {
-      writer.text("  ", rejection.message());
-    }
+    writer.text("  ", rejection.message());
     return false;
   }
 }

@@ -94,6 +94,10 @@ public final class RestoreCommand extends StoreCommand {
     Optional<String> id =
         url.map(text -> text.substring(text.lastIndexOf('/') + 1))
             .filter(last -> BackupId.parse(last).isPresent());
+    if (id.isPresent() && backupId.isPresent() && !id.equals(backupId)) {
+      throw new UsageException(
+          "--from and --id name different backups; remove --id, or the ID at the end of the URL");
+    }
     Optional<JsonObject> given =
         settingsOf(url.map(text -> id.isEmpty() ? text : text.substring(0, text.lastIndexOf('/'))));
     return new StoredClusterLoader(env, connection, spec.commandLine())

@@ -27,7 +27,7 @@ public final class StatusCommand extends CliCommand {
       arity = "0..1",
       description =
           "Name of the AerospikeCluster. Without it, list those of all namespaces, or of -n, the worst first.")
-  private String name = "";
+  private Optional<String> name = Optional.empty();
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
@@ -35,6 +35,12 @@ public final class StatusCommand extends CliCommand {
       names = {"-w", "--watch"},
       description = "After the status, show the progress until you interrupt the command.")
   private boolean watch;
+
+  @Option(
+      names = {"-A", "--all-namespaces"},
+      description =
+          "List the clusters of all namespaces, which is the default without NAME and -n.")
+  private boolean allNamespaces;
 
   @Mixin private OutputOption output = new OutputOption();
 
@@ -48,12 +54,15 @@ public final class StatusCommand extends CliCommand {
       throw new UsageException(
           "--watch prints only text; for JSON, use kubectl get asc -w -o json");
     }
+    if (allNamespaces && (name.isPresent() || connection.explicitNamespace().isPresent())) {
+      throw new UsageException("-A lists all clusters; omit it to use a name or -n");
+    }
     if (name.isEmpty()) {
       return list();
     }
     return new StoredClusterLoader(env, connection, spec.commandLine())
         .read(
-            name,
+            name.get(),
             (services, key, object) -> {
               print(services.report(key, object));
               return watch ? watch(services, key) : 0;

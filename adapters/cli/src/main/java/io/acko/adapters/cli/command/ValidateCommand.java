@@ -2,6 +2,7 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.ValidationPrinter;
 import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
@@ -45,13 +46,14 @@ public final class ValidateCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    InputFiles all = files.readLeniently(env);
+    InputFiles all = InputFiles.readLeniently(files.names(), env.input());
     List<ParsedResource> given = all.objects();
     OfflineValidator validator = new OfflineValidator(given);
     List<ParsedResource> stored =
         from.map(name -> InputFiles.read(List.of(name), env.input())).orElse(List.of());
     if (all.errors().isEmpty()) {
       requireOneOf(given, stored);
+      FromOption.requireSameNamespaces(given, stored, "");
     }
     List<ValidationResult> results = new ArrayList<>();
     List<String> others = new ArrayList<>();
@@ -80,7 +82,10 @@ public final class ValidateCommand extends CliCommand {
   }
 
   private void requireOneOf(List<ParsedResource> given, List<ParsedResource> stored) {
-    if (from.isPresent() && given.stream().noneMatch(one -> stored(one, stored).isPresent())) {
+    if (from.isPresent()
+        && given.stream()
+            .filter(one -> OfflineValidator.kind(one).isPresent())
+            .noneMatch(one -> stored(one, stored).isPresent())) {
       throw new UsageException(
           "--from contains none of the objects in -f (matched by kind, name and namespace); "
               + InputFiles.describe(stored));

@@ -11,10 +11,12 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The descriptions of condition types, phases and reasons, from {@link Reason} and from properties
@@ -91,6 +93,11 @@ final class StatusGlossary {
   }
 
   List<String> similar(String word) {
-    return SpellingSuggestions.closest(word, kinds.keySet()).stream().toList();
+    String part = word.replaceAll("[ -]", "").toLowerCase(Locale.ROOT);
+    Stream<String> containing =
+        kinds.keySet().stream()
+            .filter(term -> !part.isEmpty() && term.toLowerCase(Locale.ROOT).contains(part));
+    return Stream.concat(SpellingSuggestions.closest(word, kinds.keySet()).stream(), containing)
+        .toList();
   }
 }

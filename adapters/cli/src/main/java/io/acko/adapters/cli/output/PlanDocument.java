@@ -1,5 +1,6 @@
 package io.acko.adapters.cli.output;
 
+import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
@@ -15,6 +16,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +28,8 @@ import java.util.function.Function;
 /** The JSON form of {@code acko plan}. Scripts rely on its fields, so only add to them. */
 public final class PlanDocument {
   private final List<JsonObject> clusters = new ArrayList<>();
+  private final List<ValidationResult> validated = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
   private final Set<PlanVerdict> verdicts = EnumSet.of(PlanVerdict.WOULD_PROCEED);
 
   /** Adds the plan of one cluster. */
@@ -35,6 +39,14 @@ public final class PlanDocument {
     clusters.add(
         cluster(preview.key(), preview.verdict())
             .putText("error", preview.rejection().map(Failure::message))
+            .put("exists", preview.observed().isPresent())
+            .put("changes", array(SpecDiffPrinter.of(preview), PlanDocument::change))
+            .putText(
+                "lastBackup",
+                preview
+                    .observed()
+                    .flatMap(cluster -> cluster.status().lastBackup())
+                    .map(LastBackup::name))
             .put("pods", array(preview.pods(), PlanDocument::pod))
             .put("risks", array(preview.risks(), PlanDocument::risk))
             .put("waits", array(forecast.waits(), PlanDocument::problem))
@@ -57,6 +69,16 @@ public final class PlanDocument {
     clusters.add(cluster(key, PlanVerdict.ERROR).put("error", why).build());
   }
 
+  /** Adds the findings for a cluster and its template. */
+  public void addValidated(List<ValidationResult> results) {
+    validated.addAll(results);
+  }
+
+  /** Adds objects whose changes are not planned, as {@code Kind/name}. */
+  public void addSkipped(List<String> objects) {
+    skipped.addAll(objects);
+  }
+
   /** Returns the worst verdict of all clusters. */
   public PlanVerdict verdict() {
     return Collections.max(verdicts);
@@ -66,6 +88,8 @@ public final class PlanDocument {
     return JsonObject.build()
         .put("verdict", text(verdict()))
         .put("clusters", JsonArray.of(clusters))
+        .put("objects", array(validated, ValidationPrinter::objectDocument))
+        .put("skipped", JsonArray.ofTexts(skipped))
         .build();
   }
 
@@ -86,6 +110,14 @@ public final class PlanDocument {
     };
   }
 
+  private static JsonObject change(SpecDiffPrinter.Difference change) {
+    return JsonObject.build()
+        .put("path", change.path())
+        .put("before", change.before())
+        .put("after", change.after())
+        .build();
+  }
+
   private static JsonObject pod(PodImpact pod) {
     String action =
         switch (pod.action()) {
@@ -104,6 +136,7 @@ public final class PlanDocument {
         switch (risk.type()) {
           case DOWNTIME -> "Downtime";
           case DATA_LOSS -> "DataLoss";
+          case NEEDS_CONSENT -> "NeedsConsent";
           case DELETED_RECORDS -> "DeletedRecords";
           case EXISTING -> "Existing";
         };

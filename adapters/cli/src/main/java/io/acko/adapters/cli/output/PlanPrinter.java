@@ -41,13 +41,9 @@ public final class PlanPrinter {
     return new PlanPrinter(preview, "(live cluster)", Optional.of(now));
   }
 
-  /**
-   * Returns a printer for the preview of a simulated cluster, whose backups are not known.
-   *
-   * @param where describes the cluster in the first line
-   */
-  public static PlanPrinter simulated(ChangePreview preview, String where) {
-    return new PlanPrinter(preview, where, Optional.empty());
+  /** Returns a printer for the preview of a simulated cluster, whose backups are not known. */
+  public static PlanPrinter simulated(ChangePreview preview) {
+    return new PlanPrinter(preview, "(simulated cluster)", Optional.empty());
   }
 
   private PlanPrinter(ChangePreview preview, String where, Optional<Instant> now) {
@@ -152,9 +148,7 @@ public final class PlanPrinter {
     if (preview.observed().isEmpty()) {
       return;
     }
-    List<SpecDiffPrinter.Difference> all =
-        SpecDiffPrinter.between(
-            preview.observed().get().resource().spec().document(), preview.desired().document());
+    List<SpecDiffPrinter.Difference> all = SpecDiffPrinter.of(preview);
     writer.blank();
     if (all.isEmpty()) {
       writer.line("no spec changes");
@@ -285,6 +279,10 @@ public final class PlanPrinter {
 
   private void risks(TextWriter writer) {
     risks(writer, ChangeRisk.Type.EXISTING, "risks that the cluster already has");
+    risks(
+        writer,
+        ChangeRisk.Type.NEEDS_CONSENT,
+        "record evictions that the operator prevents by waiting, unless you allow data loss");
     risks(writer, ChangeRisk.Type.DOWNTIME, "CAUSES DOWNTIME");
     risks(writer, ChangeRisk.Type.DELETED_RECORDS, "COULD BRING DELETED RECORDS BACK");
     risks(writer, ChangeRisk.Type.DATA_LOSS, "COULD LOSE DATA");

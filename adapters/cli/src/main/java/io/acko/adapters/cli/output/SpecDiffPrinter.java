@@ -1,6 +1,7 @@
 package io.acko.adapters.cli.output;
 
 import io.acko.adapters.crd.mapping.JsonPatches;
+import io.acko.application.plan.ChangePreview;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonBoolean;
 import io.acko.domain.json.JsonNull;
@@ -113,5 +114,13 @@ final class SpecDiffPrinter {
 
   private static String shown(JsonValue value) {
     return JsonPrinter.abbreviate(JsonPrinter.display(value), MAX_VALUE_LENGTH);
+  }
+
+  /** Returns the changes of the spec in a preview. A new cluster has none. */
+  static List<Difference> of(ChangePreview preview) {
+    return preview
+        .observed()
+        .map(cluster -> between(cluster.resource().spec().document(), preview.desired().document()))
+        .orElse(List.of());
   }
 }

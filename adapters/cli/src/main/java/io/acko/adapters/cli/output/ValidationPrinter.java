@@ -66,12 +66,12 @@ public record ValidationPrinter(List<ValidationResult> all, List<String> skipped
         .put("inputErrors", JsonArray.ofTexts(inputErrors))
         .put("errors", all.stream().mapToLong(ValidationResult::errors).sum())
         .put("warnings", all.stream().mapToLong(ValidationResult::warnings).sum())
-        .put("objects", JsonArray.of(all.stream().map(ValidationPrinter::document).toList()))
+        .put("objects", JsonArray.of(all.stream().map(ValidationPrinter::objectDocument).toList()))
         .put("skipped", JsonArray.ofTexts(skipped))
         .build();
   }
 
-  private static JsonObject document(ValidationResult result) {
+  static JsonObject objectDocument(ValidationResult result) {
     List<JsonObject> findings =
         result.problems().stream()
             .map(

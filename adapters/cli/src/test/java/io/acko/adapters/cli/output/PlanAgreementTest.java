@@ -225,7 +225,7 @@ class PlanAgreementTest {
   }
 
   @Test
-  void lowerEvictionThresholdCouldLoseData() {
+  void lowerEvictionThresholdWaitsAndLosesDataOnlyWithConsent() {
     spec.override(evictingAt(60));
     createFilled(3, 30);
     // The final audit would take an expired record for a lost one.
@@ -235,7 +235,9 @@ class PlanAgreementTest {
     cluster.advance(Duration.ofMinutes(2));
     spec.override(evictingAt(6));
 
-    assertThat(plan().verdict()).isEqualTo(PlanVerdict.COULD_LOSE_DATA);
+    assertThat(plan().verdict()).isEqualTo(PlanVerdict.WOULD_WAIT);
+    assertThat(plan().withConsentFor(List.of("test")).verdict())
+        .isEqualTo(PlanVerdict.COULD_LOSE_DATA);
     assertThat(printed(plan())).containsOnlyOnce("The spec is not applied");
     requireWait(Reason.SPEC_WOULD_LOSE_DATA, "");
   }

@@ -93,16 +93,14 @@ public final class SchemaValidator {
           child(path, name),
           value,
           "is not a field of " + (path.isEmpty() ? "this kind" : path),
-          name.equals("<<")
-              ? "repeat the values; YAML 1.2 has no merge keys"
-              : FieldLocator.of(root, name, value)
-                  .map(places -> "move it to " + places)
-                  .or(
-                      () ->
-                          NameSuggestions.nearest(name, known).stream()
-                              .findFirst()
-                              .map("rename it to "::concat))
-                  .orElse("remove it"));
+          FieldLocator.of(root, name, value)
+              .map(places -> "move it to " + places)
+              .or(
+                  () ->
+                      NameSuggestions.nearest(name, known).stream()
+                          .findFirst()
+                          .map("rename it to "::concat))
+              .orElse("remove it"));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.acko.adapters.crd.yaml;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class YamlCodec {
   private YamlCodec() {}
 
   /**
-   * Reads all objects. Expands {@code List} kinds and skips empty documents.
+   * Reads all objects. Expands merge keys and {@code List} kinds, and skips empty documents.
    *
    * @param file the file name for error messages
    */
@@ -63,6 +64,7 @@ public final class YamlCodec {
         if (!LineIndex.isWithinDepthLimit(document)) {
           throw new InvalidYamlException(file + ": " + TOO_DEEP);
         }
+        MergeKeys.expand(file, document);
         // A constructor retains its objects, so each document gets a new one.
         Object plain =
             new StandardConstructor(settings).constructSingleDocument(Optional.of(document));
@@ -99,7 +101,16 @@ public final class YamlCodec {
               + value.asText().map(text -> "the string '" + text + "'").orElse("a list")
               + "; start it with apiVersion, kind and metadata");
     }
-    if (object.text("kind").filter(kind -> kind.endsWith("List")).isPresent()) {
+    String kind = object.text("kind").orElse("");
+    boolean hasItems = object.get("items").filter(JsonArray.class::isInstance).isPresent();
+    if (kind.equals("List") && !hasItems) {
+      throw new InvalidYamlException(
+          file
+              + ":"
+              + lines.of("items")
+              + ": the List has no list of items; put its objects under items, each after a dash");
+    }
+    if (kind.endsWith("List") && hasItems) {
       List<JsonValue> items = object.list("items").items();
       for (int i = 0; i < items.size(); i++) {
         add(file, items.get(i), lines.below("items[" + i + "]"), found);

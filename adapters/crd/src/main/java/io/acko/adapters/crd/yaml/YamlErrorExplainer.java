@@ -2,9 +2,11 @@ package io.acko.adapters.crd.yaml;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
  * Formats a YAML syntax error as one line that starts with file, line and column.
@@ -13,13 +15,31 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
  * the mistake is above that position, so the message points there instead.
  */
 final class YamlErrorExplainer {
+  static final String UNRENDERED_TEMPLATE =
+      "found {{ }}, so this is a template and not yet YAML; render it first, as in: helm template CHART | acko validate -";
+
+  private static final Pattern UNQUOTED_PLACEHOLDER = Pattern.compile("[^\"'#{]*\\{\\{.*}}");
+
   private YamlErrorExplainer() {}
+
+  /** Formats a problem with a node that the parser has accepted. */
+  static String message(String file, Node node, String problem) {
+    return Position.of(node.getStartMark())
+        .orElse(new Position(0, 0))
+        .format(file, problem.replaceAll("[\\p{Cntrl}\\v]", " "));
+  }
 
   static String message(String file, String text, MarkedYamlEngineException error) {
     List<String> lines = text.replace("\uFEFF", "").lines().toList();
     String problem = error.getProblem();
     Position stopped = Position.of(error.getProblemMark()).orElse(new Position(0, 0));
     Position context = Position.of(error.getContextMark()).orElse(stopped);
+    for (int line = 0; line <= stopped.line() && line < lines.size(); line++) {
+      boolean isAtError = line == context.line() || line >= stopped.line() - 1;
+      if (isAtError && UNQUOTED_PLACEHOLDER.matcher(lines.get(line)).lookingAt()) {
+        return new Position(line, lines.get(line).indexOf("{{")).format(file, UNRENDERED_TEMPLATE);
+      }
+    }
     if (problem.contains("(TAB)") || stopped.characterIn(lines) == '\t') {
       return stopped.format(file, "found a tab; indent YAML with spaces");
     }

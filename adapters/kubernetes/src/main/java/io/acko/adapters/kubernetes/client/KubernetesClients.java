@@ -36,6 +36,10 @@ public final class KubernetesClients {
             .map(file -> read(file, context))
             .orElseGet(() -> requireConfigured(autoConfigured(context)));
     context.ifPresent(name -> requireContext(found, name));
+    kubeconfig
+        .map(Path::toString)
+        .or(KubernetesClients::kubeconfigVariable)
+        .ifPresent(file -> requireServer(found, file));
     Config config =
         new ConfigBuilder(found)
             // Autoconfiguration would mix in the credentials of the current context.
@@ -101,5 +105,23 @@ public final class KubernetesClients {
               + "~/.kube/config was found; specify a file with --kubeconfig");
     }
     return found;
+  }
+
+  private static Optional<String> kubeconfigVariable() {
+    boolean isRead =
+        Boolean.parseBoolean(
+            System.getProperty(Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY, "true"));
+    return Optional.ofNullable(System.getenv("KUBECONFIG"))
+        .filter(files -> isRead && !files.isBlank());
+  }
+
+  /** In a pod, such as a CI runner, the client library would use the pod's own cluster instead. */
+  private static void requireServer(Config found, String kubeconfig) {
+    if (found.getCurrentContext() == null) {
+      throw new IllegalStateException(
+          "the kubeconfig "
+              + kubeconfig
+              + " is missing or has no current context; check it with: kubectl config get-contexts");
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** An AerospikeCluster read from an input file. */
 public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValidator validator) {
@@ -18,9 +19,14 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
    *
    * @param namespace the namespace for clusters that specify none
    * @param from the file names, for error messages
-   * @throws UsageException if there is no cluster
+   * @throws UsageException if there is no cluster, or a kind or an API group is misspelled
    */
   public static List<InputCluster> all(List<ParsedResource> files, String namespace, String from) {
+    List<String> typeErrors =
+        files.stream().flatMap(given -> InputFiles.kindError(given).stream()).toList();
+    if (!typeErrors.isEmpty()) {
+      throw new UsageException(typeErrors);
+    }
     OfflineValidator validator = new OfflineValidator(files);
     List<InputCluster> clusters =
         files.stream()
@@ -53,6 +59,19 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
   /** Validates the cluster, as an update if {@code before} is present. */
   public ValidationResult validate(Optional<JsonObject> before) {
     return validator.validate(resource, ValidatedResourceKind.CLUSTER, before);
+  }
+
+  /** Validates the cluster and, if the input files have it, the template that it refers to. */
+  public List<ValidationResult> validateWithTemplate(Optional<JsonObject> before) {
+    return Stream.concat(
+            templateName().flatMap(validator::validateTemplate).stream(),
+            Stream.of(validate(before)))
+        .toList();
+  }
+
+  /** Returns the name in {@code spec.templateRef}. */
+  public Optional<String> templateName() {
+    return resource.object().text("spec", "templateRef", "name");
   }
 
   /** Returns the object with defaults applied. */

@@ -92,9 +92,10 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
   }
 
   /**
-   * Reports a missing or misspelled kind, which would otherwise be skipped as a foreign resource.
+   * Reports a missing or misspelled kind or API group, which would otherwise be skipped as a
+   * foreign resource.
    */
-  private static Optional<String> kindError(ParsedResource given) {
+  static Optional<String> kindError(ParsedResource given) {
     for (String field : List.of("apiVersion", "kind")) {
       if (given.object().text(field).filter(text -> !text.isBlank()).isEmpty()) {
         return Optional.of(
@@ -108,7 +109,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
                 + given.kind()
                 + "' is not a kind in acko.io; use "
                 + KINDS)
-        : Optional.empty();
+        : MisspelledGroup.error(given);
   }
 
   /** Reads a file, or standard input for {@code -}. */

@@ -29,13 +29,13 @@ import java.util.TreeMap;
 public final class OfflineValidator {
   private static final String API_VERSION = "acko.io/v1alpha1";
 
-  private final Map<String, JsonObject> templates = new TreeMap<>();
+  private final Map<String, ParsedResource> templates = new TreeMap<>();
   private final AdmitResource admission;
 
   public OfflineValidator(List<ParsedResource> files) {
     files.stream()
         .filter(given -> kind(given).equals(Optional.of(ValidatedResourceKind.TEMPLATE)))
-        .forEach(template -> templates.put(template.name(), template.object()));
+        .forEach(template -> templates.put(template.name(), template));
     admission =
         new AdmitResource(
             this::template,
@@ -100,10 +100,16 @@ public final class OfflineValidator {
     return request.withAfter(admission.withDefaults(request));
   }
 
+  /** Validates a template. The result is empty if the input files do not have it. */
+  Optional<ValidationResult> validateTemplate(String name) {
+    return Optional.ofNullable(templates.get(name))
+        .map(template -> validate(template, ValidatedResourceKind.TEMPLATE, Optional.empty()));
+  }
+
   /** Looks a template up in the input files. */
   public ReadResult<JsonObject> template(String name) {
     return Optional.ofNullable(templates.get(name))
-        .<ReadResult<JsonObject>>map(found -> new ReadResult.Found<>(found))
+        .<ReadResult<JsonObject>>map(found -> new ReadResult.Found<>(found.object()))
         .orElseGet(() -> new ReadResult.Unknown<>("it is not in the input files (add it with -f)"));
   }
 
@@ -114,7 +120,8 @@ public final class OfflineValidator {
         (name, template) ->
             values.put(
                 name,
-                SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template).map("spec")));
+                SchemaDefaults.apply(CustomResourceDefinitions.TEMPLATES, template.object())
+                    .map("spec")));
     return values;
   }
 

@@ -1,0 +1,48 @@
+package io.acko.adapters.ui.file;
+
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.aerospike.parameter.NameSuggestions;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a resource that is meant for this operator, but would be skipped for its API group. */
+final class MisspelledGroup {
+  private static final String GROUP = "acko.io";
+  private static final int MAX_EDITS = 2;
+
+  private MisspelledGroup() {}
+
+  static Optional<String> error(ParsedResource given) {
+    if (!isMisspelled(given)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s: apiVersion '%s' of %s/%s is not that of this operator; use acko.io/v1alpha1"
+            .formatted(
+                given.location("apiVersion"), given.apiVersion(), given.kind(), given.name()));
+  }
+
+  private static boolean isMisspelled(ParsedResource given) {
+    String group = given.apiVersion().split("/", -1)[0];
+    // The vendor's operator has kinds with the same names, which another apiVersion would not fix.
+    boolean isVendor = group.equals("aerospike.com") || group.equals("asdb.aerospike.com");
+    if (given.apiVersion().startsWith(GROUP + "/") || isVendor) {
+      return false;
+    }
+    return resemblesOurGroup(group)
+        || Stream.of(ValidatedResourceKind.values())
+            .anyMatch(kind -> edits(given.kind(), kind.text()) <= MAX_EDITS);
+  }
+
+  /** Two edits also reach real groups such as acme.io, so they count only without new letters. */
+  private static boolean resemblesOurGroup(String group) {
+    boolean hasOnlyOurLetters = group.chars().allMatch(letter -> GROUP.indexOf(letter) >= 0);
+    return edits(group, GROUP) <= (hasOnlyOurLetters ? MAX_EDITS : 1);
+  }
+
+  private static int edits(String one, String other) {
+    return NameSuggestions.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+  }
+}
