@@ -2,6 +2,7 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.importer.ConfImport;
 import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.domain.aerospike.parameter.ServerVersion;
@@ -11,8 +12,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Prints the AerospikeCluster for the configuration file of an existing server. */
 @Command(
@@ -28,8 +29,7 @@ public final class ImportCommand extends CliCommand {
   private static final double SMALLEST_DEVICE = 128L << 20;
   private static final double LARGEST_DEVICE = 2L << 40;
 
-  @Parameters(paramLabel = "FILE", description = "The aerospike.conf, or - for standard input.")
-  private String file = "";
+  @Mixin private FileOptions files = new FileOptions();
 
   @Option(
       names = "--name",
@@ -75,6 +75,7 @@ public final class ImportCommand extends CliCommand {
             image,
             deviceSize.map(ImportCommand::bytes),
             serverVersion.map(ImportCommand::version));
+    String file = files.one();
     String text = InputFiles.text(file, env.input());
     return switch (ConfImport.of(text, options)) {
       case Reading.Known<ConfImport>(var result) -> print(result);
@@ -116,7 +117,7 @@ public final class ImportCommand extends CliCommand {
     List<String> errors =
         result.notes().stream()
             .filter(ConfImport.Note::isError)
-            .map(note -> file + ": " + describe(note))
+            .map(note -> files.one() + ": " + describe(note))
             .toList();
     if (!errors.isEmpty()) {
       errors.forEach(spec.commandLine().getErr()::println);

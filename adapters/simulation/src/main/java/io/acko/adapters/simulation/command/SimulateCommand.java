@@ -10,6 +10,7 @@ import io.acko.adapters.simulation.scenario.demo.DemoScenario;
 import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptRunner;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.OutputFile;
 import io.acko.adapters.ui.file.UsageException;
@@ -29,9 +30,9 @@ import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Runs the operator against the simulator and prints a timeline. */
@@ -69,11 +70,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "FILE",
-      description = "Manifest or scenario file, or - for standard input.")
-  private Optional<String> file = Optional.empty();
+  @Mixin private FileOptions files = new FileOptions();
 
   @Option(
       names = "--profile",
@@ -136,6 +133,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    Optional<String> file = files.atMostOne();
     if (file.isPresent() && profile.isPresent()) {
       throw new UsageException("FILE and --profile are mutually exclusive. Specify only one.");
     }
