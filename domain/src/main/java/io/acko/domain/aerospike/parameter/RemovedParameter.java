@@ -1,4 +1,11 @@
 package io.acko.domain.aerospike.parameter;
 
 /** A parameter that the server rejects as obsolete, with the server's own hint. */
-public record RemovedParameter(String context, String name, String hint) {}
+public record RemovedParameter(String context, String name, String hint) {
+  /**
+   * Returns what the user should do. The server's hint is used only if no replacement is listed.
+   */
+  public String advice() {
+    return Replacements.of(context, name).orElse(hint);
+  }
+}

@@ -86,7 +86,7 @@ final class ConfigStanzaReader {
           when isLeftToServer(location, words, value) ->
           unchecked(location, key, value, unknown.fix(location, key, similar, elsewhere));
       case ParameterLookup.Removed(var obsolete) -> {
-        findings.add(ConfigSyntaxRules.OBSOLETE_NAME.finding(path, key, obsolete.hint()));
+        findings.add(ConfigSyntaxRules.OBSOLETE_NAME.finding(path, key, obsolete.advice()));
         yield List.of();
       }
       case ParameterLookup.Unknown(var similar, var elsewhere) -> {

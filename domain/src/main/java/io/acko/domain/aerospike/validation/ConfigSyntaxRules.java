@@ -50,9 +50,7 @@ enum ConfigSyntaxRules implements ConfigRule {
       "produces a line of {} characters in aerospike.conf, but the limit is {}",
       "use a shorter value"),
   OBSOLETE_NAME(
-      "config-obsolete-name",
-      "'{}' is obsolete, and the server fails to start with it",
-      "remove it (Aerospike's advice: {})"),
+      "config-obsolete-name", "'{}' is obsolete, and the server fails to start with it", "{}"),
   UNKNOWN_NAME("config-unknown-name", "unknown config parameter name '{}' in {}", "{}"),
   LEFT_TO_SERVER(
       Severity.WARNING,

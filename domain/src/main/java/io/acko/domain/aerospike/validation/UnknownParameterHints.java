@@ -2,8 +2,10 @@ package io.acko.domain.aerospike.validation;
 
 import io.acko.domain.aerospike.parameter.LogLevelValueType;
 import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.Replacements;
 import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reports an unknown parameter name with a suggestion for the fix. */
@@ -33,6 +35,10 @@ final class UnknownParameterHints {
 
   /** Returns the most likely correction of an unknown name. */
   String fix(ConfigLocation location, String key, List<String> similar, List<String> elsewhere) {
+    Optional<String> replacement = Replacements.of(location.context(), key);
+    if (replacement.isPresent()) {
+      return replacement.get();
+    }
     if (isLoggingContext(location, key)) {
       return "use context: " + key + " <level>, such as context: any info";
     }

@@ -87,7 +87,7 @@ class ConfigNormalizationTest {
         .satisfies(
             found -> {
               assertThat(found.path()).isEqualTo("spec.aerospikeConfig.namespaces[0].memory-size");
-              assertThat(found.fix()).contains("evict-indexes-memory-pct");
+              assertThat(found.fix()).contains("storage-engine.data-size");
             });
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.TestConfig;
 import io.acko.domain.aerospike.parameter.RawRow;
+import io.acko.domain.aerospike.parameter.Replacements;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonValue;
@@ -82,14 +83,16 @@ class EveryParameterValidationTest {
   @Tag("B037")
   @Tag("B038")
   @Tag("F020")
-  void rejectsObsoleteParameterWithServerHint(RawRow row) {
+  void rejectsObsoleteParameterWithItsReplacement(RawRow row) {
     TestConfig placed = TestConfig.of(row.context(), row.name(), JsonValue.of("1"));
     assertThat(ConfigValidations.errors(placed.config()))
         .anyMatch(
             found ->
                 found.path().equals(placed.path())
                     && found.message().contains("'" + row.name() + "' is obsolete")
-                    && found.fix().contains(row.cells().get(1)));
+                    && found
+                        .fix()
+                        .equals(Replacements.of(row.context(), row.name()).orElseThrow()));
   }
 
   private static boolean isOfTheValue(ValidationFinding found, TestConfig placed, RawRow row) {

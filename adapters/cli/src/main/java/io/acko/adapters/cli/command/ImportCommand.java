@@ -1,6 +1,7 @@
 package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.importer.ConfImport;
+import io.acko.adapters.cli.importer.ConfSource;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputFiles;
@@ -20,12 +21,13 @@ import picocli.CommandLine.Option;
     name = "import",
     description = {
       "Print an AerospikeCluster for an existing aerospike.conf.",
-      "Reads the files of servers 4.x to 8.x, and explains each change in a comment."
+      "Reads the files of servers 4.x to 8.x, and explains each change in a comment.",
+      "The configuration can also be inside YAML, such as a ConfigMap or the values of a chart."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:printed", "1:a setting cannot be translated", "2:invalid file or option"})
 public final class ImportCommand extends CliCommand {
-  private static final int OLDEST_MAJOR_VERSION = 4;
+
   private static final double SMALLEST_DEVICE = 128L << 20;
   private static final double LARGEST_DEVICE = 2L << 40;
 
@@ -41,7 +43,7 @@ public final class ImportCommand extends CliCommand {
       names = "--size",
       paramLabel = "N",
       description =
-          "Number of pods (default: 1 for a single node with one replica, else at least 3).")
+          "Number of pods (default: as in the YAML; else 1 for a single node with one replica, or at least 3).")
   private Optional<Integer> size = Optional.empty();
 
   @Option(
@@ -77,11 +79,12 @@ public final class ImportCommand extends CliCommand {
             serverVersion.map(ImportCommand::version));
     String file = files.one();
     String text = InputFiles.text(file, env.input());
-    return switch (ConfImport.of(text, options)) {
-      case Reading.Known<ConfImport>(var result) -> print(result);
+    ConfSource source = ConfSource.of(file, text, options);
+    return switch (ConfImport.of(source.text(), source.options())) {
+      case Reading.Known<ConfImport>(var result) -> print(source, result);
       case Reading.Unknown<ConfImport>(String why) ->
           throw new UsageException(
-              file
+              source.name()
                   + ": "
                   + why
                   + "; write one setting per line, and replace template variables with their values");
@@ -104,7 +107,7 @@ public final class ImportCommand extends CliCommand {
   private static ServerVersion version(String text) {
     return ServerVersion.parse(text)
         .flatMap(ServerVersion::minorVersion)
-        .filter(version -> version.major() >= OLDEST_MAJOR_VERSION)
+        .filter(version -> version.major() >= ConfImport.OLDEST_MAJOR_VERSION)
         .orElseThrow(
             () ->
                 new UsageException(
@@ -113,16 +116,17 @@ public final class ImportCommand extends CliCommand {
                         + "' is not a version from 4.0 on; use a value such as 4.5, as asd --version prints it"));
   }
 
-  private int print(ConfImport result) {
+  private int print(ConfSource source, ConfImport result) {
     List<String> errors =
         result.notes().stream()
             .filter(ConfImport.Note::isError)
-            .map(note -> files.one() + ": " + describe(note))
+            .map(note -> source.name() + ": " + describe(note))
             .toList();
     if (!errors.isEmpty()) {
       errors.forEach(spec.commandLine().getErr()::println);
       return 1;
     }
+    source.notes().forEach(note -> out().println("# " + note));
     result.notes().forEach(note -> out().println("# " + describe(note)));
     out().print(YamlCodec.write(result.cluster()).strip());
     out().println();

@@ -121,7 +121,7 @@ public final class Explanation {
   private void printRemoved(TextWriter writer, RemovedParameter one) {
     writer.line(String.join(".", names.specPath(one.context(), one.name())));
     writer.text("  ", "removed: Aerospike rejects this parameter");
-    writer.text("  ", "→ " + one.hint());
+    writer.text("  ", "→ " + one.advice());
   }
 
   /** Returns the path segments below {@code aerospikeConfig}, without list indexes. */

@@ -49,7 +49,9 @@ final class ConfEditor {
   }
 
   void note(ConfEntry entry, String decision) {
-    notes.add(new ConfImport.Note(entry.line(), entry.text() + ": " + decision, false));
+    notes.add(
+        new ConfImport.Note(
+            entry.line(), Placeholders.unmask(entry.text() + ": " + decision), false));
   }
 
   /** Records a decision about the whole cluster. */
@@ -57,7 +59,21 @@ final class ConfEditor {
     notes.add(new ConfImport.Note(0, decision, false));
   }
 
+  /** Records the first error of a line. Further errors there are usually its consequences. */
   void reject(ConfEntry entry, String problem) {
-    notes.add(new ConfImport.Note(entry.line(), entry.text() + ": " + problem, true));
+    if (!hasRejected(entry.line())) {
+      notes.add(
+          new ConfImport.Note(
+              entry.line(), Placeholders.unmask(entry.text() + ": " + problem), true));
+    }
+  }
+
+  /** Records an error of the whole file. */
+  void reject(String problem) {
+    notes.add(new ConfImport.Note(0, problem, true));
+  }
+
+  boolean hasRejected(int line) {
+    return notes.stream().anyMatch(note -> note.isError() && note.line() == line);
   }
 }

@@ -4,6 +4,7 @@ import io.acko.adapters.crd.yaml.LineIndex;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.aerospike.validation.ConfigValidationResult;
@@ -28,6 +29,9 @@ import java.util.TreeMap;
  * @param notes in the order of their lines
  */
 public record ConfImport(JsonObject cluster, List<Note> notes) {
+  /** The settings and defaults of older servers are not known. */
+  public static final int OLDEST_MAJOR_VERSION = 4;
+
   private static final String CONFIG = "spec.aerospikeConfig";
 
   /** A decision, warning or error. Its line is 0 if it concerns the whole cluster. */
@@ -49,7 +53,12 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
 
   /** Imports a file. The result is unknown if the file has a syntax error. */
   public static Reading<ConfImport> of(String text, Options options) {
-    return ConfParser.parse(text).map(file -> of(ConfEntry.root(file, text), options));
+    String masked = Placeholders.mask(text);
+    return switch (ConfParser.parse(masked)) {
+      case Reading.Known<ConfFile>(var file) ->
+          new Reading.Known<>(of(ConfEntry.root(file, masked), options));
+      case Reading.Unknown<ConfFile>(String why) -> new Reading.Unknown<>(Placeholders.unmask(why));
+    };
   }
 
   private static ConfImport of(ConfEntry root, Options options) {
@@ -64,9 +73,10 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
 
     ParsedResource printed = new ParsedResource("", cluster, new LineIndex(Map.of()));
     new OfflineValidator(List.of())
-        .validate(printed, ValidatedResourceKind.CLUSTER, Optional.empty())
-        .problems()
-        .forEach(one -> notes.add(note(lineOf(one.path(), lines), one)));
+        .validate(printed, ValidatedResourceKind.CLUSTER, Optional.empty()).problems().stream()
+            .map(one -> note(lineOf(one.path(), lines), one))
+            .filter(note -> !translator.hasRejected(note.line()))
+            .forEach(notes::add);
     notes.sort(Comparator.comparingInt(Note::line));
     return new ConfImport(cluster, notes);
   }
@@ -77,7 +87,7 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
    */
   private static Note note(int line, ValidationFinding finding) {
     if (!finding.rule().equals(ConfigValidationResult.LEFT_TO_SERVER)) {
-      return new Note(line, finding.text(), finding.isError());
+      return new Note(line, Placeholders.unmask(finding.text()), finding.isError());
     }
     String text =
         "%s: unknown setting or value; correct or remove the line, and add it to the manifest afterwards if the new server supports it"

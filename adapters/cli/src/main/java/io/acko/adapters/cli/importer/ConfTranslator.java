@@ -34,12 +34,22 @@ final class ConfTranslator {
     this.server = OldServer.of(root, options.serverVersion(), editor);
     this.replicas = new Replicas(root, options.size(), editor);
     applyRules(root, "");
+    Placeholders.reject(root, editor);
+    if (!root.has("namespace")) {
+      editor.reject(
+          "the file has no namespace; import the complete aerospike.conf of the old server");
+    }
     root.all("namespace").forEach(this::namespace);
     resources.explainMemory();
+    resources.explainVolumes();
   }
 
   List<ConfImport.Note> notes() {
     return editor.notes();
+  }
+
+  boolean hasRejected(int line) {
+    return editor.hasRejected(line);
   }
 
   /** Returns the spec around the translated configuration. */

@@ -60,7 +60,7 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
       if (and(accepting).isImpossible()) {
         editor.reject(
             entry,
-            "this needs server %s, but --server-version is %s; correct the option or delete the line"
+            "this needs server %s, but the old server is given as %s; set --server-version to the right version, or delete the line"
                 .formatted(accepting.text(), text()));
       }
       rejectForeignSettings(entry, prefix + entry.name() + "/", editor);

@@ -64,6 +64,17 @@ final class PodResources {
     return quantity(Sizing.memoryBytes(namespaces));
   }
 
+  /** Explains the sizes of the volumes that neither the file nor an option states. */
+  void explainVolumes() {
+    if (fileBytes > 0) {
+      editor.note(
+          "volume data: the %s of files and an eighth more for the file system, rounded up to whole GiB"
+              .formatted(quantity(fileBytes)));
+    } else if (!devices.isEmpty()) {
+      editor.note("volume work: added for index definitions and UDFs; it holds no records");
+    }
+  }
+
   void explainMemory() {
     editor.note("memory request %s per pod: %s".formatted(memory(), String.join("; ", memoryUses)));
   }

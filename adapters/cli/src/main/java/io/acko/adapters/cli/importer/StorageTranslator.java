@@ -49,6 +49,7 @@ final class StorageTranslator {
 
   void translate() {
     rejectMalformedNumbers();
+    rejectMissingSize();
     if (namespace.isPersistent()) {
       writeBlocks();
     } else {
@@ -77,10 +78,29 @@ final class StorageTranslator {
     }
   }
 
+  /** Admission would default to the smallest size, which may not hold the old data. */
+  private void rejectMissingSize() {
+    String advice =
+        "the file does not say how large namespace %s is; add %s. If the old server is 4.0 or 4.1, which had a default, use --server-version instead";
+    if (engine.has("file") && !engine.has(FILESIZE)) {
+      editor.reject(
+          engine,
+          advice.formatted(namespace.value(), "a line such as filesize 16G to the storage engine"));
+    }
+    boolean isOnlyInMemory = engine.value().equals("memory") && !namespace.isPersistent();
+    if (isOnlyInMemory && !namespace.has(MEMORY_SIZE) && !engine.has("data-size")) {
+      editor.reject(
+          engine,
+          advice.formatted(
+              namespace.value(),
+              "a line such as memory-size 4G to the namespace (since server 7.0: data-size 4G to the storage engine)"));
+    }
+  }
+
   /** These settings are consumed here, so validation does not see them. */
   private void rejectMalformedNumbers() {
     Stream.concat(namespace.all(MEMORY_SIZE).stream(), engine.all(FILESIZE).stream())
-        .filter(entry -> entry.size().isEmpty())
+        .filter(entry -> entry.size().orElse(0L) == 0)
         .forEach(entry -> editor.reject(entry, "this is not a size; use a value such as 4G"));
     Stream.of(MEMORY_MARK, DISK_MARK, MEMORY_STOP)
         .flatMap(name -> namespace.all(name).stream())

@@ -72,7 +72,9 @@ class ConfImportTest {
       })
   void namesTheLineOfWhatItCannotTranslate(String setting) {
     ConfImport result =
-        imported("# shop;;service {;} # end;namespace shop {;" + setting + ";}", Optional.empty());
+        imported(
+            "# shop;;service {;} # end;namespace shop {;" + setting + ";memory-size 1G;}",
+            Optional.empty());
 
     assertThat(result.notes())
         .filteredOn(ConfImport.Note::isError)

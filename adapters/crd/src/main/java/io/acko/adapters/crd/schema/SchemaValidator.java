@@ -87,6 +87,11 @@ public final class SchemaValidator {
   }
 
   private void unknown(String path, Schema schema, String name, JsonValue value) {
+    Optional<String> replacement = VendorFields.replacement(path, name);
+    if (replacement.isPresent()) {
+      add(child(path, name), value, "is not a field of " + path, replacement.get());
+      return;
+    }
     if (!schema.isFreeForm()) {
       List<String> known = List.copyOf(schema.properties().entries().keySet());
       add(

@@ -56,7 +56,9 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
     for (String name : names) {
       try {
         for (ParsedResource one : documents(name, input)) {
-          kindError(one).ifPresentOrElse(unusable::add, () -> objects.add(one));
+          ForeignDocuments.error(one)
+              .or(() -> kindError(one))
+              .ifPresentOrElse(unusable::add, () -> objects.add(one));
         }
       } catch (UsageException bad) {
         unusable.add(String.valueOf(bad.getMessage()));
@@ -88,7 +90,8 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
         ? "found no objects"
         : "found "
             + String.join(", ", kinds)
-            + (given.size() > MAX_LISTED ? " and " + (given.size() - MAX_LISTED) + " more" : "");
+            + (given.size() > MAX_LISTED ? " and " + (given.size() - MAX_LISTED) + " more" : "")
+            + ForeignDocuments.advice(given).map(". "::concat).orElse("");
   }
 
   /**

@@ -1,0 +1,105 @@
+package io.acko.adapters.cli.importer;
+
+import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.ui.file.EmbeddedConf;
+import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the YAML around a configuration states about the old cluster. A value is empty if the YAML
+ * does not state it, or if it is ambiguous.
+ */
+record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
+  private static final List<String> WORKLOADS = List.of("StatefulSet", "Deployment");
+
+  /** Images such as aerospike-tools have versions of their own. */
+  private static final String SERVER_IMAGE = "(.*/)?aerospike(-server[\\w-]*)?:.*";
+
+  /** Reads the chart values beside a configuration, or the workloads that mount its copies. */
+  static OldDeployment of(List<EmbeddedConf> copies, List<ParsedResource> documents) {
+    if (copies.size() == 1 && copies.getFirst().document().kind().isEmpty()) {
+      return ofChartValues(copies.getFirst());
+    }
+    List<JsonObject> specs =
+        documents.stream()
+            .filter(one -> WORKLOADS.contains(one.kind()))
+            .filter(one -> copies.stream().anyMatch(conf -> mounts(one, conf.document())))
+            .map(one -> one.object().map("spec"))
+            .toList();
+    // Several workloads can be the racks of one cluster, or separate clusters.
+    if (specs.size() != 1) {
+      return new OldDeployment(Optional.empty(), Optional.empty());
+    }
+    JsonObject spec = specs.getFirst();
+    return stated(
+        spec.integer("replicas"),
+        spec.objects("template", "spec", "containers").flatMap(one -> one.text("image").stream()));
+  }
+
+  /** Fills in the options that the user has not given. */
+  ConfImport.Options complete(ConfImport.Options given) {
+    return new ConfImport.Options(
+        given.name(),
+        given.size().or(() -> pods),
+        given.image(),
+        given.deviceBytes(),
+        given.serverVersion().or(() -> version));
+  }
+
+  /** Says what {@link #complete} takes from the YAML. */
+  List<String> notes(ConfImport.Options given) {
+    List<String> notes = new ArrayList<>();
+    if (given.size().isEmpty() && pods.isPresent()) {
+      notes.add(
+          "size %d: the number of pods in the YAML. To change it, use --size"
+              .formatted(pods.get()));
+    }
+    if (given.serverVersion().isEmpty() && version.isPresent()) {
+      notes.add(
+          "old server %s: the version of the image in the YAML. To change it, use --server-version"
+              .formatted(version.get().text()));
+    }
+    notes.add(
+        "the other fields of the YAML, such as resources, StorageClasses and scheduling, are not imported");
+    return notes;
+  }
+
+  /** The chart stable/aerospike has replicaCount, and aerospike/aerospike has dbReplicas. */
+  private static OldDeployment ofChartValues(EmbeddedConf conf) {
+    // The values of a subchart are nested, and the top level then describes another application.
+    List<String> path = List.of(conf.path().split("\\.", -1));
+    JsonObject values = conf.document().object();
+    for (String parent : path.subList(0, path.size() - 1)) {
+      values = values.map(parent);
+    }
+    return stated(
+        values.integer(values.has("dbReplicas") ? "dbReplicas" : "replicaCount"),
+        values.text("image", "tag").map("aerospike:"::concat).stream());
+  }
+
+  private static OldDeployment stated(Optional<Integer> pods, Stream<String> images) {
+    return new OldDeployment(
+        pods.filter(count -> count > 0),
+        images
+            .filter(image -> image.matches(SERVER_IMAGE))
+            .flatMap(
+                image -> ServerVersion.inImage(image).flatMap(ServerVersion::minorVersion).stream())
+            .filter(version -> version.major() >= ConfImport.OLDEST_MAJOR_VERSION)
+            .findFirst());
+  }
+
+  private static boolean mounts(ParsedResource workload, ParsedResource holder) {
+    return workload.namespace().equals(holder.namespace())
+        && workload
+            .object()
+            .objects("spec", "template", "spec", "volumes")
+            .anyMatch(
+                volume ->
+                    volume.map("configMap").has("name", holder.name())
+                        || volume.map("secret").has("secretName", holder.name()));
+  }
+}
