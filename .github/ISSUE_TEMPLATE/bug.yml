@@ -16,7 +16,7 @@ body:
     id: steps
     attributes:
       label: How can it be reproduced?
-      description: The resource and the change that you applied, or a scenario file for `acko simulate`.
+      description: The resource and the change that you applied, or a test with `SimulatedCluster`.
     validations:
       required: true
   - type: textarea

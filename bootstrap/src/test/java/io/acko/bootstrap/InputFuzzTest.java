@@ -177,8 +177,7 @@ public class InputFuzzTest {
 
   private static List<JsonObject> samples() {
     try (Stream<Path> files = Files.list(Path.of("samples"))) {
-      List<String> names =
-          files.map(Path::toString).filter(name -> !name.contains("scenario")).sorted().toList();
+      List<String> names = files.map(Path::toString).sorted().toList();
       return InputFiles.read(names, InputStream.nullInputStream()).stream()
           .filter(one -> one.kind().startsWith("Aerospike"))
           .map(ParsedResource::object)

@@ -40,20 +40,68 @@ class SimulateCommandTest {
     String text = run(0, "samples/templated.yaml", "--fill", "10", "--verbose", "--html", report);
 
     assertThat(text)
-        .containsPattern("upgrade +OK +0 records lost")
-        .containsPattern("drain +OK +0 records lost")
-        .containsPattern("lost machine +OK +0 records lost")
+        .containsPattern("upgrade +10% +OK +0 records lost")
+        .containsPattern("drain +10% +OK +0 records lost")
+        .containsPattern("lost machine +10% +OK +0 records lost")
         .contains("deleted Pod/templated-0-0", "drain evicts", "fails with all its pods");
-    assertThat(folder.resolve("report-lost-machine.html")).exists();
+    assertThat(folder.resolve("report-lost-machine.html")).content().contains("<dd>2 of 3</dd>");
   }
 
   @Test
   @Tag("full")
-  void halfFullClusterOfThreeHasNoRoomForALostMachine() {
-    assertThat(run(1, "samples/memory-3.yaml"))
-        .containsPattern("upgrade +OK")
-        .containsPattern("lost machine +STOPS WRITES")
-        .contains("lower --fill");
+  void chosenFillFailsInTheTerminalTheExitCodeAndTheReport() {
+    String advice = "Keep the storage at most 45% full";
+
+    String text =
+        run(
+            1,
+            "samples/memory-3.yaml",
+            "--fill",
+            "50",
+            "--html",
+            folder.resolve("r.html").toString());
+
+    assertThat(text)
+        .containsPattern("upgrade +50% +OK")
+        .containsPattern("lost machine +50% +STOPS WRITES")
+        .contains(advice)
+        .doesNotContain("raise data-size");
+    assertThat(folder.resolve("r-lost-machine.html"))
+        .content()
+        .contains("conclusion bad", "STOPS WRITES: ", advice, "<dd>2 of 3</dd>")
+        .doesNotContain("Passed");
+    assertThat(folder.resolve("r-upgrade.html")).content().contains("conclusion good");
+  }
+
+  @Test
+  @Tag("full")
+  void manifestOfTheReadmePassesAndNamesWhatIsNotSimulated() throws IOException {
+    String manifest =
+        Files.readString(Path.of("../README.md")).replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
+
+    CliRunner.Result result = new CliRunner().withStdin(manifest).run("simulate", "-");
+
+    assertThat(result.code()).isZero();
+    assertThat(result.out())
+        .containsPattern("lost machine +45% +OK")
+        .contains("At 50%: STOPS WRITES", "every image and address exists");
+    assertThat(Path.of("docs/guide/scenarios.md"))
+        .content()
+        .contains("## What is not simulated", "192.0.2.1", "ce-8.1.99.99");
+  }
+
+  @Test
+  @Tag("full")
+  void productionSamplePasses() {
+    assertThat(run(0, "samples/production.yaml")).containsPattern("lost machine +45% +OK");
+  }
+
+  @Test
+  void rejectsAFileThatIsNoManifest() {
+    CliRunner.Result result = new CliRunner().withStdin("events: []").run("simulate", "-");
+
+    assertThat(result.code()).isEqualTo(2);
+    assertThat(result.err()).contains("apiVersion is missing");
   }
 
   @Test
@@ -68,11 +116,11 @@ class SimulateCommandTest {
 
     assertThat(result.code()).isEqualTo(6);
     assertThat(result.out())
-        .containsPattern("upgrade +WAITS")
-        .containsIgnoringWhitespaces("the real cluster's status shows")
-        .doesNotContain("allow-data-loss=")
-        .containsPattern("drain +LOSES DATA")
-        .containsPattern("lost machine +LOSES DATA +[1-9]\\d* records lost");
+        .containsPattern("upgrade +none +WAITS")
+        .containsIgnoringWhitespaces("even with almost empty storage")
+        .doesNotContain("allow-data-loss=", "→")
+        .containsPattern("drain +none +LOSES DATA")
+        .containsPattern("lost machine +none +LOSES DATA +[1-9]\\d* records lost");
   }
 
   @Test
@@ -87,11 +135,11 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
   void namesUnwritableFile() {
     String report = folder.resolve("no/such/folder/report.html").toString();
 
-    CliRunner.Result result =
-        new CliRunner().run("simulate", "samples/scenario-breaker.yaml", "--html", report);
+    CliRunner.Result result = new CliRunner().run("simulate", "--html", report);
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.err()).contains("Cannot write " + report);
@@ -158,7 +206,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void rejectsScenarioFileCombinedWithProfile() {
+  void rejectsManifestCombinedWithProfile() {
     CliRunner.Result result =
         new CliRunner().run("simulate", "file.yaml", "--profile", "durability");
     assertThat(result.code()).isEqualTo(2);

@@ -327,7 +327,7 @@ public class SimulatedCluster {
             + " to writes of "
             + (kinds.length == 0 ? "all objects" : String.join(", ", kinds));
     return perform(
-        new ScriptAction.ApiErrors(text, apiFault(httpStatus), 1, INDEFINITELY, List.of(kinds)));
+        new ScriptAction.ApiErrors(text, apiFault(httpStatus), INDEFINITELY, List.of(kinds)));
   }
 
   /** Ends every fault of {@link #failApiWrites}. */

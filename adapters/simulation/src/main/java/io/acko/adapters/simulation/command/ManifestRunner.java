@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.crd.yaml.ParsedResource;
+import io.acko.adapters.simulation.command.ScenarioTrials.Trial;
 import io.acko.adapters.simulation.report.ScenarioVerdict;
 import io.acko.adapters.simulation.report.ScenarioVerdict.Outcome;
+import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.scenario.demo.StandardScenario;
-import io.acko.adapters.simulation.scenario.script.ScriptRunner;
-import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
@@ -13,26 +13,32 @@ import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.failure.ValidationFinding;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Runs {@code acko simulate MANIFEST}: every scenario for every cluster of a file. */
 final class ManifestRunner {
   private final TextWriter writer;
-  private final int fillPercent;
+  private final Optional<Integer> fillPercent;
   private final long seed;
-  private final BiConsumer<String, RunRecording> details;
+  private final BiConsumer<String, Trial> details;
 
   /**
    * Creates a runner.
    *
-   * @param details receives each run before the verdicts, with a name that suits a file
+   * @param fillPercent the fill that the user chose; empty to search for the highest that passes
+   * @param details receives each reported run before the verdicts, with a name that suits a file
    */
   ManifestRunner(
-      TextWriter writer, int fillPercent, long seed, BiConsumer<String, RunRecording> details) {
+      TextWriter writer,
+      Optional<Integer> fillPercent,
+      long seed,
+      BiConsumer<String, Trial> details) {
     this.writer = writer;
     this.fillPercent = fillPercent;
     this.seed = seed;
@@ -46,30 +52,59 @@ final class ManifestRunner {
     List<Outcome> outcomes = new ArrayList<>();
     for (InputCluster cluster : clusters) {
       String prefix = clusters.size() == 1 ? "" : cluster.key().name() + "-";
-      Map<StandardScenario, ScenarioVerdict> verdicts = new EnumMap<>(StandardScenario.class);
-      for (StandardScenario scenario : StandardScenario.values()) {
-        String title = cluster.key() + ": " + scenario.text();
-        RunRecording run = ScriptRunner.run(scenario.script(cluster, fillPercent, seed), title);
-        details.accept(prefix + scenario.text().replace(' ', '-'), run);
-        verdicts.put(scenario, ScenarioVerdict.of(run));
-      }
-      writer.line(cluster.key() + ", " + fillPercent + "% full, with client writes:");
-      verdicts.forEach(this::print);
-      verdicts.values().forEach(verdict -> outcomes.add(verdict.outcome()));
-    }
-    if (outcomes.contains(Outcome.STOPS_WRITES)) {
       writer.line(
-          "The fill is a share of the storage, so lower --fill to try the same data with more storage.");
+          cluster.key()
+              + fillPercent
+                  .map(fill -> ", " + fill + "% full, with client writes:")
+                  .orElse(", with client writes, at the highest fill that survives each event:"));
+      writer.flush();
+      List<Trial> trials = simulate(cluster);
+      trials.forEach(
+          trial -> details.accept(prefix + trial.scenario().text().replace(' ', '-'), trial));
+      print(trials);
+      trials.forEach(trial -> outcomes.add(trial.verdict().outcome()));
     }
-    writer.line("Times are simulated. Set the fill with --fill; see the timelines with --verbose.");
+    writer.text(
+        "",
+        "The fill is the used share of each namespace's storage, searched in steps of "
+            + FillSearch.STEP
+            + "%. Check your own with --fill, and see the timelines with --verbose. Times are simulated.");
+    writer.text("", SimulationReport.LIMITS);
     writer.flush();
     return Collections.max(outcomes).exitCode();
   }
 
-  private void print(StandardScenario scenario, ScenarioVerdict verdict) {
-    writer.item(
-        "  %-14s%-14s".formatted(scenario.text(), verdict.outcome().text()), verdict.figures());
-    verdict.causes().forEach(cause -> writer.text("    ", cause));
+  /** The scenarios share no state, so they run in parallel. */
+  private List<Trial> simulate(InputCluster cluster) {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<CompletableFuture<Trial>> started =
+          Stream.of(StandardScenario.values())
+              .map(scenario -> new ScenarioTrials(scenario, cluster, seed))
+              .map(trials -> CompletableFuture.supplyAsync(() -> reported(trials), threads))
+              .toList();
+      return started.stream().map(CompletableFuture::join).toList();
+    }
+  }
+
+  private Trial reported(ScenarioTrials trials) {
+    return fillPercent.map(trials::at).orElseGet(trials::atHighestFill);
+  }
+
+  private void print(List<Trial> trials) {
+    writer.item(columns("event", "fill", "verdict"), "result");
+    for (Trial trial : trials) {
+      ScenarioVerdict verdict = trial.verdict();
+      String fill =
+          verdict.passed() || fillPercent.isPresent() ? trial.fillPercent() + "%" : "none";
+      writer.item(
+          columns(trial.scenario().text(), fill, verdict.outcome().text()), verdict.figures());
+      verdict.notes().forEach(note -> writer.text("    ", note));
+    }
+    writer.blank();
+  }
+
+  private static String columns(String event, String fill, String verdict) {
+    return "  %-14s%-6s%-14s".formatted(event, fill, verdict);
   }
 
   private static void requireValid(List<ParsedResource> resources) {

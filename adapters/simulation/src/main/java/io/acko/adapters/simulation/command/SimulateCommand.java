@@ -7,8 +7,6 @@ import io.acko.adapters.simulation.report.SimulationSummary;
 import io.acko.adapters.simulation.report.TerminalTimeline;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.demo.DemoScenario;
-import io.acko.adapters.simulation.scenario.script.Script;
-import io.acko.adapters.simulation.scenario.script.ScriptRunner;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputFiles;
@@ -43,10 +41,7 @@ import picocli.CommandLine.Spec;
       "Without arguments, shows how the circuit breaker treats a permanent and a "
           + "transient failure, and an upgrade during a node drain.",
       "With a manifest as FILE, simulates an upgrade, a drain and a lost machine for "
-          + "each of its clusters, and prints a verdict for each.",
-      "With a scenario as FILE, runs your own spec changes, node drains and faults "
-          + "while clients write (see samples/scenario-drain.yaml). Unless it expects "
-          + "otherwise, it passes if no acknowledged write is lost and the cluster becomes stable.",
+          + "each of its clusters, and prints the highest fill of the storage that survives each event.",
       "With --profile, runs a randomized test and lists its random choices. Add "
           + "--seeds to run many seeds on all cores, or --shrink to reduce a failing seed"
           + " to a minimal timeline and a regression test.",
@@ -56,7 +51,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:the simulation passed",
-      "1:a check or an expectation failed, or a scenario stopped writes",
+      "1:a check failed, or a scenario stopped writes",
       "2:invalid file or option",
       "4:in a scenario, the operator waits for a person",
       "6:a scenario lost data"
@@ -86,10 +81,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description = "Random seed (default: the seed in FILE, or 1).")
+  @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
@@ -120,8 +112,9 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--fill",
       paramLabel = "PERCENT",
-      description = "How full the storage of a manifest's cluster is (default: ${DEFAULT-VALUE}).")
-  private int fill = 50;
+      description =
+          "How full the storage of a manifest's cluster is (default: search for the highest fill that passes).")
+  private Optional<Integer> fill = Optional.empty();
 
   @Option(names = "--verbose", description = "Print the timeline of the demo or of each scenario.")
   private boolean verbose = false;
@@ -141,18 +134,11 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new UsageException("--shrink requires --profile and cannot be used with --seeds.");
     }
     requireSeeds();
-    List<ParsedResource> documents =
-        file.map(name -> InputFiles.documents(name, input)).orElse(List.of());
-    if (documents.stream().anyMatch(one -> !one.kind().isEmpty() || !one.apiVersion().isEmpty())) {
-      return simulateManifest(documents, file.orElseThrow());
-    }
-    if (isGiven("--fill")) {
-      throw new UsageException("--fill requires a manifest. In a scenario file, set `fill: 50%`.");
-    }
     if (file.isPresent()) {
-      Script script = ScriptFile.read(file.get(), documents, input);
-      String title = file.get().equals("-") ? "scenario" : file.get();
-      return seeded(seed.orElse(script.seed()), at -> ScriptRunner.run(script.withSeed(at), title));
+      return simulateManifest(InputFiles.read(List.of(file.get()), input), file.get());
+    }
+    if (fill.isPresent()) {
+      throw new UsageException("--fill requires a manifest.");
     }
     if (profile.isPresent()) {
       ProfileRunner runner =
@@ -167,8 +153,8 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int simulateManifest(List<ParsedResource> resources, String name) {
-    if (fill < 0 || fill > 100) {
-      throw new UsageException("--fill is " + fill + ". Use a percentage from 0 to 100.");
+    if (fill.isPresent() && (fill.get() < 0 || fill.get() > 100)) {
+      throw new UsageException("--fill is " + fill.get() + ". Use a percentage from 0 to 100.");
     }
     if (seeds > 0) {
       throw new UsageException("--seeds cannot be used with a manifest. Use --seed.");
@@ -179,13 +165,16 @@ public final class SimulateCommand implements Callable<Integer> {
             writer(),
             fill,
             seed.orElse(1L),
-            (suffix, run) -> {
+            (suffix, trial) -> {
+              RunRecording run = trial.run();
               if (verbose) {
                 writer().section(run.title());
                 timeline().print(run);
               }
               if (isGiven("--html")) {
-                reports.add(write(html.replaceFirst("(\\.html?)?$", "-" + suffix + ".html"), run));
+                String page =
+                    SimulationReport.render(run, SimulationSummary.of(run, trial.verdict()));
+                reports.add(write(html.replaceFirst("(\\.html?)?$", "-" + suffix + ".html"), page));
               }
             });
     int code = runner.run(resources, name);
@@ -215,19 +204,13 @@ public final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  private int seeded(long first, LongFunction<RunRecording> runScenario) {
-    return seeds > 0
-        ? many(from.orElse(first), at -> problem(runScenario.apply(at)))
-        : one(runScenario.apply(first));
-  }
-
   private static Optional<String> problem(RunRecording recording) {
     return recording.problems().stream().map(problem -> problem.text()).findFirst();
   }
 
   private int one(RunRecording recording) {
     timeline().print(recording);
-    int written = write(html, recording);
+    int written = write(html, SimulationReport.render(recording));
     PrintWriter out = spec.commandLine().getOut();
     SimulationSummary.of(recording).print(out);
     out.flush();
@@ -240,14 +223,14 @@ public final class SimulateCommand implements Callable<Integer> {
       return one(run);
     }
     new DemoStory(run).print(writer());
-    return write(html, run);
+    return write(html, SimulationReport.render(run));
   }
 
-  private int write(String name, RunRecording run) {
+  private int write(String name, String page) {
     try {
       Path path = Path.of(name);
       OutputFile.PAGE.requireOverwritable(path);
-      Files.writeString(path, SimulationReport.render(run));
+      Files.writeString(path, page);
       spec.commandLine().getOut().println("HTML report: " + path);
       spec.commandLine().getOut().flush();
       return 0;

@@ -18,14 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The result of one scenario.
  *
  * @param figures what was lost, how long it took, and the longest wait
- * @param causes why it did not pass, and what to do
+ * @param notes why it did not pass, and what runs with other fills showed. The advice in the
+ *     operator's status is left out, because no run has tried it
  */
-public record ScenarioVerdict(Outcome outcome, String figures, List<String> causes) {
+public record ScenarioVerdict(Outcome outcome, String figures, List<String> notes) {
   /** A shorter wait is one of the checks between two steps. */
   private static final Duration NOTABLE_WAIT = Duration.ofSeconds(20);
 
@@ -59,7 +61,22 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> caus
   }
 
   public ScenarioVerdict {
-    causes = List.copyOf(causes);
+    notes = List.copyOf(notes);
+  }
+
+  public boolean passed() {
+    return outcome == Outcome.OK;
+  }
+
+  /** Returns this verdict with one more note. */
+  public ScenarioVerdict withNote(String note) {
+    return new ScenarioVerdict(
+        outcome, figures, Stream.concat(notes.stream(), Stream.of(note)).toList());
+  }
+
+  /** Returns the outcome and its causes in one line. */
+  public String explanation() {
+    return outcome.text() + ". " + String.join("; ", notes);
   }
 
   /** Classifies a run that started with its only action. */
@@ -100,12 +117,12 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> caus
 
   private static ScenarioVerdict explained(
       Outcome outcome, String figures, Optional<Problem> cause, RunRecording run) {
-    List<String> causes =
+    List<String> notes =
         cause
-            .map(one -> List.of(one.reason().text() + ": " + one.message(), "→ " + one.action()))
+            .map(one -> List.of(one.reason().text() + ": " + one.message()))
             .orElseGet(() -> run.problems().stream().map(ObservedProblem::text).toList());
     return new ScenarioVerdict(
-        outcome, figures, causes.stream().map(ScenarioVerdict::withoutSimulatedId).toList());
+        outcome, figures, notes.stream().map(ScenarioVerdict::withoutSimulatedId).toList());
   }
 
   private static String withoutSimulatedId(String text) {

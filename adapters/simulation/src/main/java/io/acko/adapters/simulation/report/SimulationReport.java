@@ -15,6 +15,11 @@ import java.util.Map;
 
 /** Renders a simulation run as one self-contained HTML file that is also well-formed XML. */
 public final class SimulationReport {
+  /** What a passed run does not show. The guide has the complete list. */
+  public static final String LIMITS =
+      "The simulation assumes that every image and address exists, and it does not know your machines or the size of your records. "
+          + "See \"What is not simulated\" in the guide \"Simulate a change or a failure\".";
+
   /** A longer time between two timeline entries gets a row of its own. */
   private static final Duration GAP = Duration.ofSeconds(5);
 
@@ -42,12 +47,18 @@ public final class SimulationReport {
 
   /** Returns the report. Equal runs give equal reports. */
   public static String render(RunRecording run) {
+    return render(run, SimulationSummary.of(run));
+  }
+
+  /** Returns the report with the given result at its top. */
+  public static String render(RunRecording run, SimulationSummary summary) {
     TimelineCharts charts = new TimelineCharts(run);
     return TEMPLATE.execute(
         Map.ofEntries(
             Map.entry("style", HtmlText.resource(SimulationReport.class, "report.css")),
             Map.entry("run", run),
-            Map.entry("summary", SimulationSummary.of(run)),
+            Map.entry("summary", summary),
+            Map.entry("limits", LIMITS),
             Map.entry("charts", charts.charts()),
             Map.entry("markers", charts.markers()),
             Map.entry("ticks", charts.ticks()),

@@ -15,12 +15,32 @@ import java.util.SequencedMap;
  * The key figures and the result of a simulation run.
  *
  * @param figures values by label, in display order
- * @param problems the violations found, each prefixed with its time
+ * @param notes the lines below the conclusion, such as the violations with their times
  */
 public record SimulationSummary(
-    SequencedMap<String, String> figures, String conclusion, List<String> problems) {
+    SequencedMap<String, String> figures, boolean passed, String conclusion, List<String> notes) {
 
+  /** Summarizes a run of a manifest, whose verdict also covers stopped writes and waits. */
+  public static SimulationSummary of(RunRecording run, ScenarioVerdict verdict) {
+    return new SimulationSummary(
+        figuresOf(run),
+        verdict.passed(),
+        verdict.outcome().text() + ": " + verdict.figures(),
+        verdict.notes());
+  }
+
+  /** Summarizes a run of the demo or of a profile, which passes unless one of its checks failed. */
   public static SimulationSummary of(RunRecording run) {
+    return new SimulationSummary(
+        figuresOf(run),
+        run.passed(),
+        conclusion(run, run.chart().last()),
+        run.problems().stream()
+            .map(problem -> Elapsed.clock(problem.at()) + " " + problem.text())
+            .toList());
+  }
+
+  private static SequencedMap<String, String> figuresOf(RunRecording run) {
     ClusterSample last = run.chart().last();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("virtual time", Elapsed.length(run.timeline().took()));
@@ -37,25 +57,16 @@ public record SimulationSummary(
     }
     figures.put("circuit breaker openings", String.valueOf(openings(run)));
     figures.put("API server writes", String.valueOf(run.timeline().writes()));
-    return new SimulationSummary(
-        figures,
-        conclusion(run, last),
-        run.problems().stream()
-            .map(problem -> Elapsed.clock(problem.at()) + " " + problem.text())
-            .toList());
+    return figures;
   }
 
   /** Prints the summary for a terminal. */
   public void print(PrintWriter out) {
     figures.forEach((label, value) -> out.println("  " + label + ": " + value));
-    problems.forEach(problem -> out.println("✗ " + problem));
+    notes.forEach(note -> out.println((passed ? "  " : "✗ ") + note));
     if (passed()) {
       out.println("✓ " + conclusion);
     }
-  }
-
-  boolean passed() {
-    return problems.isEmpty();
   }
 
   private static String conclusion(RunRecording run, ClusterSample last) {

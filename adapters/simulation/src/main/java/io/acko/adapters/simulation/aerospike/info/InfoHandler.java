@@ -29,7 +29,6 @@ public final class InfoHandler {
     new UdfModules(mesh, server).addTo(commands);
     new Truncations(mesh, server).addTo(commands);
     new MetadataCommands(server).addTo(commands);
-    new QueryCommands(server).addTo(commands);
     commands.enterprise(
         "quiesce",
         "quiesce-undo",

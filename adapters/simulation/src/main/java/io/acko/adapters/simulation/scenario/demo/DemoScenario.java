@@ -55,7 +55,7 @@ public final class DemoScenario {
     }
 
     private ScriptEvent after(int minutes, ScriptAction action) {
-      return new ScriptEvent("demo", new Trigger.At(start().plusMinutes(minutes)), action);
+      return new ScriptEvent(new Trigger.At(start().plusMinutes(minutes)), action);
     }
   }
 
@@ -78,8 +78,7 @@ public final class DemoScenario {
             MIGRATION_SLOWDOWN,
             List.of(new Script.Writer("test", 100, Duration.ofSeconds(1))),
             Duration.ofHours(2),
-            events(),
-            List.of());
+            events());
     return ScriptRunner.run(script, "Circuit breaker demo");
   }
 
@@ -92,7 +91,6 @@ public final class DemoScenario {
         new ScriptAction.ApiErrors(
             "the API server rejects StatefulSet writes with HTTP 500",
             ApiFault.serverError(),
-            1,
             OUTAGE,
             List.of(Kinds.STATEFUL_SET));
     return List.of(
@@ -100,22 +98,21 @@ public final class DemoScenario {
             0,
             new ScriptAction.Apply(invalid, "adds xdr, an Enterprise-only setting (no webhook)")),
         Part.PERMANENT.after(5, expect(Subject.FAILED_ATTEMPTS, "1")),
-        Part.PERMANENT.after(5, expect(Subject.BREAKER_REASON, "PermanentError")),
+        Part.PERMANENT.after(5, expect(Subject.BREAKER, "PermanentError")),
         Part.PERMANENT.after(5, new ScriptAction.Force()),
         Part.PERMANENT.after(9, expect(Subject.FAILED_ATTEMPTS, "2")),
         Part.PERMANENT.after(9, new ScriptAction.Apply(spec(), "removes xdr")),
         Part.TRANSIENT.after(0, expect(Subject.BREAKER, "Closed")),
         Part.TRANSIENT.after(0, outage),
         Part.TRANSIENT.after(0, new ScriptAction.Apply(scaled, "scales to 4 pods")),
-        Part.TRANSIENT.after(15, expect(Subject.BREAKER_REASON, "ConsecutiveFailures")),
+        Part.TRANSIENT.after(15, expect(Subject.BREAKER, "ConsecutiveFailures")),
         Part.UPGRADE.after(0, expect(Subject.READY_PODS, "4")),
         Part.UPGRADE.after(0, new ScriptAction.Apply(upgraded, "upgrades to " + NEW_IMAGE)),
-        new ScriptEvent(
-            "demo", new Trigger.Rolling(), new ScriptAction.Drain(ScriptedNodes.FIRST_POD)));
+        new ScriptEvent(new Trigger.Rolling(), new ScriptAction.Drain(ScriptedNodes.FIRST_POD)));
   }
 
   private static ScriptAction expect(Subject subject, String value) {
-    return new ScriptAction.Expect(List.of(new Expectation("demo", subject, "", value)));
+    return new ScriptAction.Expect(new Expectation(subject, value));
   }
 
   private static JsonObject spec() {

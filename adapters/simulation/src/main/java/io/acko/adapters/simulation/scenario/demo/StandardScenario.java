@@ -10,7 +10,6 @@ import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +26,9 @@ public enum StandardScenario {
   /** A server needs about a minute to send all its partitions. */
   private static final int MIGRATION_SLOWDOWN = 15;
 
+  /** The last percentage below the default of {@code stop-writes-used-pct}. */
+  private static final int WRITABLE_PERCENT = 69;
+
   private static final Duration LIMIT = Duration.ofHours(2);
   private static final Pattern PATCH_VERSION = Pattern.compile("(.*:[^/]*\\d\\.)(\\d{1,6})");
 
@@ -38,10 +40,7 @@ public enum StandardScenario {
   /** Returns this scenario for a valid cluster. */
   public Script script(InputCluster cluster, int fillPercent, long seed) {
     JsonObject spec = running(cluster.withDefaults(Optional.empty()).map("spec"));
-    Map<String, JsonObject> templates = cluster.validator().templateValues();
-    JsonObject template =
-        templates.getOrDefault(spec.text("templateRef", "name").orElse(""), JsonObject.EMPTY);
-    JsonObject effective = template.overlaidBy(spec.map("overrides")).overlaidBy(spec);
+    JsonObject effective = effectiveSpec(cluster);
     ScriptAction action =
         switch (this) {
           case UPGRADE -> upgrade(spec, effective.text("image").orElse(""));
@@ -51,15 +50,33 @@ public enum StandardScenario {
     return new Script(
         cluster.key(),
         spec,
-        templates,
+        cluster.validator().templateValues(),
         seed,
         NODES,
         fillPercent,
         MIGRATION_SLOWDOWN,
         Script.Writer.forEachNamespace(effective),
         LIMIT,
-        List.of(new ScriptEvent(text(), new ScriptEvent.Trigger.At(Duration.ZERO), action)),
-        List.of());
+        List.of(new ScriptEvent(new ScriptEvent.Trigger.At(Duration.ZERO), action)));
+  }
+
+  /**
+   * Estimates the highest fill in percent that the cluster survives with default settings. It only
+   * decides where a search starts.
+   */
+  public int estimatedFill(InputCluster cluster) {
+    int pods = effectiveSpec(cluster).get("size").flatMap(JsonValue::asInteger).orElse(1);
+    // The operator holds migrations for a planned stop, and each of two pods has all records
+    // anyway.
+    boolean othersTakeOver = this == LOST_MACHINE && pods > 2;
+    return othersTakeOver ? WRITABLE_PERCENT * (pods - 1) / pods : WRITABLE_PERCENT;
+  }
+
+  private static JsonObject effectiveSpec(InputCluster cluster) {
+    JsonObject spec = cluster.withDefaults(Optional.empty()).map("spec");
+    String name = spec.text("templateRef", "name").orElse("");
+    JsonObject template = cluster.validator().templateValues().getOrDefault(name, JsonObject.EMPTY);
+    return template.overlaidBy(spec.map("overrides")).overlaidBy(spec);
   }
 
   /** Removes what would keep the cluster from starting with the scenario's data. */

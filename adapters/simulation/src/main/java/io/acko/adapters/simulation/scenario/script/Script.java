@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A parsed scenario file.
+ * A built-in run of {@code acko simulate}.
  *
  * @param spec the initial spec with defaults applied
  * @param templates the template specs by name
@@ -19,7 +19,6 @@ import java.util.TreeMap;
  * @param writers the client workloads
  * @param limit the maximum virtual time
  * @param events the events, in order
- * @param expectations what must hold at the end
  */
 public record Script(
     ClusterKey cluster,
@@ -31,8 +30,7 @@ public record Script(
     int migrationSlowdown,
     List<Writer> writers,
     Duration limit,
-    List<ScriptEvent> events,
-    List<Expectation> expectations) {
+    List<ScriptEvent> events) {
   /** Nodes are named by letters. */
   public static final int MAX_NODES = 26;
 
@@ -40,22 +38,6 @@ public record Script(
     writers = List.copyOf(writers);
     events = List.copyOf(events);
     templates = Collections.unmodifiableMap(new TreeMap<>(templates));
-    expectations = List.copyOf(expectations);
-  }
-
-  public Script withSeed(long another) {
-    return new Script(
-        cluster,
-        spec,
-        templates,
-        another,
-        nodes,
-        fillPercent,
-        migrationSlowdown,
-        writers,
-        limit,
-        events,
-        expectations);
   }
 
   /**
@@ -64,8 +46,7 @@ public record Script(
    * @param pause the time between writes
    */
   public record Writer(String namespace, int keys, Duration pause) {
-    /** The number of keys of a client that names none. */
-    public static final int DEFAULT_KEYS = 100;
+    private static final int DEFAULT_KEYS = 100;
 
     /** Returns the default clients of a spec. */
     public static List<Writer> forEachNamespace(JsonObject spec) {

@@ -9,27 +9,18 @@ import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.application.usecase.ForceRetry;
 import io.acko.domain.spec.ClusterKey;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Executes scenario actions and adds them to the timeline. */
 public final class ScriptActionExecutor {
-  /** Time from the last renewal until the leader lease expires. */
-  private static final Duration LEASE = Duration.ofSeconds(15);
 
   private final SimulationEnvironment env;
   private final ClusterKey cluster;
   private final ScriptedNodes nodes;
   private final ScriptedApiFaults apiFaults;
   private final BiConsumer<EventLog.Actor, String> timeline;
-  private final Map<String, Slowness> slow = new TreeMap<>();
-
-  private record Slowness(Duration by, Instant until) {}
 
   /** Creates this many Kubernetes nodes. */
   public ScriptActionExecutor(
@@ -43,7 +34,6 @@ public final class ScriptActionExecutor {
     this.apiFaults = new ScriptedApiFaults(env.engine());
     this.timeline = timeline;
     env.kubernetes().api().add(apiFaults);
-    env.aerospike().queue(pod -> delay(pod.key().name()));
   }
 
   /** Returns the check for whether the actions have taken their full effect. */
@@ -85,12 +75,10 @@ public final class ScriptActionExecutor {
       case ScriptAction.Crash(String name) -> onPod(name, this::crash);
       case ScriptAction.Delete(String name) -> onPod(name, this::delete);
       case ScriptAction.ApiErrors errors -> done(() -> injectApiFault(errors));
-      case ScriptAction.Slow pod -> onPod(pod.pod(), _ -> slowDown(pod));
       case ScriptAction.Expect _ ->
           throw new IllegalArgumentException("ScriptRunner checks expectations");
       case ScriptAction.Force() -> done(this::force);
       case ScriptAction.OperatorCrash() -> done(env.operator()::crash);
-      case ScriptAction.LeaderChange() -> done(this::changeLeader);
     };
   }
 
@@ -131,7 +119,6 @@ public final class ScriptActionExecutor {
                 ObjectKey.of(cluster),
                 WriteCondition.ANY,
                 whole -> whole.with("spec", apply.spec()));
-    env.user().allowDataLoss(apply.allowedLosses());
   }
 
   private void crash(ObjectKey pod) {
@@ -158,37 +145,11 @@ public final class ScriptActionExecutor {
             });
   }
 
-  private void slowDown(ScriptAction.Slow scriptAction) {
-    fault(scriptAction.pod() + " responds with a delay of " + scriptAction.by().toMillis() + " ms");
-    slow.put(
-        scriptAction.pod(),
-        new Slowness(scriptAction.by(), env.engine().now().plus(scriptAction.length())));
-  }
-
-  private Duration delay(String pod) {
-    return Optional.ofNullable(slow.get(pod))
-        .filter(slowness -> env.engine().now().isBefore(slowness.until()))
-        .map(Slowness::by)
-        .orElse(Duration.ZERO);
-  }
-
   private void force() {
     user("runs acko force-reconcile");
     var _ =
         new ForceRetry(new StoreForceRetryRequester(env.kubernetes().store()))
             .force(cluster, env.engine().now());
-  }
-
-  private void changeLeader() {
-    fault("the operator fails to renew its leader lease");
-    env.operator().lease().setHeld(false);
-    env.engine()
-        .after(
-            LEASE,
-            () -> {
-              env.operator().crash();
-              env.operator().lease().setHeld(true);
-            });
   }
 
   private void user(String text) {

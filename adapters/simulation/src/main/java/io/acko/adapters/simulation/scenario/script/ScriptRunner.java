@@ -12,7 +12,6 @@ import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.scenario.BulkFill;
 import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import io.acko.adapters.simulation.scenario.script.Expectation.Subject;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
 import io.acko.adapters.simulation.scenario.timeline.Attempt;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
@@ -21,17 +20,12 @@ import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
 
-/**
- * Runs a scenario file from cluster creation until the cluster has settled, and checks its
- * expectations.
- */
+/** Runs a script from cluster creation until the cluster has settled, and checks the records. */
 public final class ScriptRunner {
   private static final int TRACE_KEPT = 1;
   private static final Duration CREATION = Duration.ofMinutes(30);
@@ -43,6 +37,7 @@ public final class ScriptRunner {
   private static final Duration USAGE_OBSERVED = Duration.ofMinutes(2);
 
   private final Script script;
+  private final Predicate<ClusterStatus> endsEarly;
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
   private final TimelineRecorder recorder;
@@ -53,7 +48,8 @@ public final class ScriptRunner {
   private final List<ObservedProblem> problems = new ArrayList<>();
   private Duration begin = Duration.ZERO;
 
-  private ScriptRunner(Script script) {
+  private ScriptRunner(Script script, Predicate<ClusterStatus> endsEarly) {
+    this.endsEarly = endsEarly;
     this.script = script;
     env =
         new SimulationEnvironment(
@@ -81,7 +77,12 @@ public final class ScriptRunner {
 
   /** Runs the script. The same script always gives the same recording. */
   public static RunRecording run(Script script, String title) {
-    return new ScriptRunner(script).run(title);
+    return run(script, title, _ -> false);
+  }
+
+  /** Runs the script, but stops waiting for a stable cluster as soon as the status matches. */
+  public static RunRecording run(Script script, String title, Predicate<ClusterStatus> endsEarly) {
+    return new ScriptRunner(script, endsEarly).run(title);
   }
 
   private RunRecording run(String title) {
@@ -94,6 +95,8 @@ public final class ScriptRunner {
       BulkFill.to(env, script.fillPercent());
       engine.run(USAGE_OBSERVED);
     }
+    // Messages give times in whole seconds, which match the timeline only if it starts on one.
+    engine.run(Duration.ofSeconds(1).minusNanos(engine.now().getNano()));
     recorder.restart();
     begin = engine.clock().elapsed();
     write();
@@ -149,79 +152,55 @@ public final class ScriptRunner {
             engine.run(wait.isNegative() ? Duration.ZERO : wait);
             yield true;
           }
-          case Trigger.Settled() ->
-              engine.runUntil(() -> quiescence.isQuiescent() || quiescence.isHibernated(), left());
           case Trigger.Rolling() -> engine.runUntil(disrupted::any, left());
         };
     if (!triggered) {
-      problem(
-          event.place()
-              + ": the event did not trigger within the time limit: "
-              + quiescence.pendingWork());
+      problem("the event did not trigger within the time limit: " + quiescence.pendingWork());
       return false;
     }
-    if (event.action() instanceof ScriptAction.Expect(List<Expectation> expectations)) {
-      expectations.forEach(this::check);
+    if (event.action() instanceof ScriptAction.Expect(Expectation expectation)) {
+      check(expectation);
       return true;
     }
-    executor.perform(event.action()).ifPresent(why -> problem(event.place() + ": " + why));
+    executor.perform(event.action()).ifPresent(this::problem);
     return true;
   }
 
   /** The status lags behind the last action, so the cluster must still be settled later. */
   private void awaitSettled() {
     do {
-      var _ = engine.runUntil(quiescence::isSettled, left());
+      var _ =
+          engine.runUntil(
+              () -> quiescence.isSettled() || endsEarly.test(quiescence.status()), left());
+      if (endsEarly.test(quiescence.status())) {
+        return;
+      }
       engine.run(AFTERWARDS);
     } while (!quiescence.isSettled() && left().isPositive());
   }
 
   private void checkEndState() {
-    if (!describesEndState() && !quiescence.isQuiescent()) {
+    if (!quiescence.isQuiescent()) {
       problem("the cluster did not become stable: " + quiescence.pendingWork());
     }
-    script.expectations().forEach(this::check);
-  }
-
-  private boolean describesEndState() {
-    return script.expectations().stream().anyMatch(Expectation::describesEndState);
   }
 
   private void check(Expectation expectation) {
     String actual = actual(expectation);
-    if (!expectation.isMetBy(actual)) {
-      problem(expectation.mismatch(actual));
+    if (!expectation.expected().equals(actual)) {
+      problem(
+          expectation.subject() + ": expected " + expectation.expected() + ", but was " + actual);
     }
   }
 
   private String actual(Expectation expectation) {
     ClusterStatus status = quiescence.status();
-    Optional<Condition> condition = ConditionType.of(expectation.name()).flatMap(status::condition);
     return switch (expectation.subject()) {
-      case BREAKER -> status.breaker().opening().isPresent() ? "Open" : "Closed";
-      case BREAKER_REASON ->
-          status.breaker().opening().map(open -> open.cause().text()).orElse("absent");
+      case BREAKER -> status.breaker().opening().map(open -> open.cause().text()).orElse("Closed");
       case FAILED_ATTEMPTS ->
           String.valueOf(recorder.attempts().stream().filter(Attempt::failed).count());
-      case PHASE -> status.phase().map(phase -> phase.text()).orElse("absent");
       case READY_PODS -> String.valueOf(status.size());
-      case LOST_RECORDS -> lostRecords();
-      case CONDITION -> condition.map(found -> found.status().text()).orElse("absent");
-      case CONDITION_REASON -> condition.map(Condition::reason).orElse("absent");
-      case EVENTS ->
-          String.valueOf(
-              env.kubernetes().store().list(Kinds.EVENT).stream()
-                  .filter(event -> event.body().has("reason", expectation.name()))
-                  .count());
     };
-  }
-
-  private String lostRecords() {
-    if (env.loads().stream().allMatch(load -> load.acknowledged() == 0)) {
-      return "unknown, because no write was acknowledged";
-    }
-    return String.valueOf(
-        env.loads().stream().mapToInt(load -> load.lostPermanently().size()).sum());
   }
 
   private Duration left() {
@@ -230,17 +209,6 @@ public final class ScriptRunner {
   }
 
   private void checkRecords() {
-    if (script.writers().isEmpty()
-        || script.expectations().stream().anyMatch(Expectation::allowsLoss)) {
-      return;
-    }
-    if (describesEndState() && !quiescence.isQuiescent()) {
-      // The expected state may have no server that could be read.
-      if (script.expectations().stream().noneMatch(one -> one.subject() == Subject.LOST_RECORDS)) {
-        check(new Expectation("by default", Subject.LOST_RECORDS, "", "0"));
-      }
-      return;
-    }
     for (int i = 0; i < env.loads().size(); i++) {
       String namespace = script.writers().get(i).namespace();
       WriteAudit.of(namespace, env.loads().get(i).client()).ifPresent(this::problem);

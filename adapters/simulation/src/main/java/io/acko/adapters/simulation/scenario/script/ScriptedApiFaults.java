@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario.script;
 
-import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ApiFault;
 import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
@@ -10,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Injects the API server faults of a scenario file. */
+/** Injects the API server faults of a scenario. */
 final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   private final SimulationEngine engine;
-  private final RandomStream random;
+
   private final List<ActiveFault> activeFaults = new ArrayList<>();
 
   private record ActiveFault(ScriptAction.ApiErrors errors, Instant until) {
@@ -24,7 +23,6 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
 
   ScriptedApiFaults(SimulationEngine engine) {
     this.engine = engine;
-    this.random = engine.seed().stream("script-api");
   }
 
   void begin(ScriptAction.ApiErrors action) {
@@ -42,9 +40,7 @@ final class ScriptedApiFaults implements FaultInjectingApi.FaultSource {
   @Override
   public Optional<ApiFault> fault(FaultInjectingApi.Verb verb, ObjectKey key) {
     for (ActiveFault active : activeFaults) {
-      if (engine.now().isBefore(active.until())
-          && active.affects(key)
-          && random.happens(active.errors().rate())) {
+      if (engine.now().isBefore(active.until()) && active.affects(key)) {
         return Optional.of(active.errors().fault());
       }
     }

@@ -45,7 +45,7 @@ public final class ScriptedNodes {
     env.kubernetes().setNodes(names);
   }
 
-  public static List<String> names(int count) {
+  private static List<String> names(int count) {
     return IntStream.range(0, count).mapToObj(i -> "host-" + (char) ('a' + i)).toList();
   }
 

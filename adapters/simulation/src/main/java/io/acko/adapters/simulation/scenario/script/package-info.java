@@ -1,7 +1,4 @@
-/**
- * Runs user-written scenario files in virtual time. A scenario passes if no acknowledged write is
- * lost and the cluster becomes stable.
- */
+/** Executes the actions of a scenario, and records the built-in runs of {@code acko simulate}. */
 @NullMarked
 package io.acko.adapters.simulation.scenario.script;
 

@@ -1,7 +1,11 @@
 package io.acko.adapters.simulation.scenario.timeline;
 
+import io.acko.adapters.simulation.engine.VirtualClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The chronological log of a run.
@@ -42,9 +46,25 @@ public record EventLog(List<Entry> entries, long writes, Duration took) {
       String phase,
       int readyPods) {
 
-    /** Returns this entry with its time relative to {@code begin}. */
+    private static final Pattern TIMESTAMP =
+        Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ");
+
+    /** Returns this entry with its time, and the times in its text, relative to {@code begin}. */
     public Entry since(Duration begin) {
-      return new Entry(at.minus(begin), actor, text, breaker, failures, phase, readyPods);
+      String relative = TIMESTAMP.matcher(text).replaceAll(time -> onTimeline(time.group(), begin));
+      return new Entry(at.minus(begin), actor, relative, breaker, failures, phase, readyPods);
+    }
+
+    private static String onTimeline(String timestamp, Duration begin) {
+      Duration time = Duration.between(VirtualClock.START.plus(begin), Instant.parse(timestamp));
+      return time.isNegative()
+          ? timestamp
+          : String.format(
+              Locale.ROOT,
+              "%d:%02d:%02d",
+              time.toHours(),
+              time.toMinutesPart(),
+              time.toSecondsPart());
     }
 
     Entry duringTrial() {

@@ -167,7 +167,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
               case BreakerOpenState _ -> "Open";
               case BreakerHalfOpenState _ -> "HalfOpen";
             },
-            status.failedReconcileCount(),
+            status.breaker().state().failures(),
             status.phase().map(phase -> phase.text()).orElse("-"),
             ready));
   }

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario.timeline;
 
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.OperatorListener;
@@ -108,6 +109,11 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
   public void restart() {
     begin = elapsed();
     callsBefore = env.kubernetes().api().calls();
+    // The recording needs the state before its first action, which may stop a server at once.
+    sample();
+    env.user()
+        .cluster()
+        .ifPresent(cluster -> statuses.add(new StatusSample(begin, cluster.clusterStatus())));
   }
 
   /** Returns the time since the recording started. */
@@ -167,7 +173,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
             .flatMap(pod -> env.aerospike().server(pod.key()).stream())
             .toList();
     List<ClientLoad> loads = env.loads();
-    int desired = env.user().cluster().flatMap(TimelineRecorder::size).orElse(0);
+    int desired = env.user().cluster().flatMap(this::size).orElse(0);
     int serving = (int) servers.stream().filter(TimelineRecorder::serves).count();
     ClusterSample level =
         new ClusterSample(
@@ -202,8 +208,21 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  private static Optional<Integer> size(StoredObject cluster) {
-    return cluster.spec().get("size").flatMap(JsonValue::asInteger);
+  /** A cluster can inherit its size from a template. */
+  private Optional<Integer> size(StoredObject cluster) {
+    return cluster
+        .spec()
+        .get("size")
+        .or(() -> cluster.spec().map("overrides").get("size"))
+        .or(() -> template(cluster).flatMap(template -> template.spec().get("size")))
+        .flatMap(JsonValue::asInteger);
+  }
+
+  private Optional<StoredObject> template(StoredObject cluster) {
+    return cluster
+        .spec()
+        .text("templateRef", "name")
+        .flatMap(name -> env.kubernetes().store().get(new ObjectKey(Kinds.TEMPLATE, "", name)));
   }
 
   private static boolean serves(Server server) {

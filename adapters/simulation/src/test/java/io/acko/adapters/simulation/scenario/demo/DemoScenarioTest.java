@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import java.time.Duration;
+import java.time.LocalTime;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ class DemoScenarioTest {
   @Tag("full")
   void isDeterministic() {
     assertThat(new DemoScenario(7).run()).isEqualTo(RUN);
+    assertThat(new DemoScenario(8).run().timeline()).isNotEqualTo(RUN.timeline());
   }
 
   @Test
@@ -51,5 +54,28 @@ class DemoScenarioTest {
         .startsWith("attempt failed", "forced retry failed", "attempt succeeded")
         .endsWith("attempt failed", "trial failed", "trial succeeded");
     assertThat(RUN.timeline().entries()).anyMatch(entry -> entry.breaker().equals("HalfOpen"));
+  }
+
+  @Test
+  void trialRunsAtTheTimeThatTheEventAnnounces() {
+    String announced =
+        first("event CircuitBreakerActive")
+            .text()
+            .replaceFirst(".*suspended until (\\S+);.*", "0$1");
+    Duration due = Duration.ofSeconds(LocalTime.parse(announced).toSecondOfDay());
+
+    assertThat(first("trial failed").at()).isBetween(due, due.plusSeconds(2));
+  }
+
+  @Test
+  void permanentErrorCountsAsOneFailedAttempt() {
+    assertThat(first("attempt failed").failures()).isEqualTo(1);
+  }
+
+  private static EventLog.Entry first(String start) {
+    return RUN.timeline().entries().stream()
+        .filter(entry -> entry.text().startsWith(start))
+        .findFirst()
+        .orElseThrow();
   }
 }

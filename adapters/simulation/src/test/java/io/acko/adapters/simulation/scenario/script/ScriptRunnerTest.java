@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.scenario.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.kubernetes.ApiFault;
+import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.scenario.SpecBuilder;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent.Trigger;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class ScriptRunnerTest {
   private static final ClusterKey KEY = new ClusterKey("data", "demo");
-  private static final Trigger SETTLED = new Trigger.Settled();
+
   private static final Trigger ROLLING = new Trigger.Rolling();
 
   @Test
@@ -44,7 +44,7 @@ class ScriptRunnerTest {
             script(new SpecBuilder().size(8), 9),
             event(at(10), image(8)),
             event(ROLLING, new ScriptAction.Drain("host-c")),
-            event(SETTLED, new ScriptAction.RestoreNode("host-c")));
+            event(at(900), new ScriptAction.RestoreNode("host-c")));
 
     assertThat(seen.problems()).isEmpty();
     assertThat(texts(seen))
@@ -81,49 +81,6 @@ class ScriptRunnerTest {
             event(ROLLING, new ScriptAction.OperatorCrash()));
 
     assertThat(ScriptRunner.run(script, "one")).isEqualTo(ScriptRunner.run(script, "one"));
-    assertThat(ScriptRunner.run(script.withSeed(2), "one"))
-        .isNotEqualTo(ScriptRunner.run(script, "one"));
-  }
-
-  @Test
-  @Tag("full")
-  void recoversFromEveryFaultType() {
-    RunRecording seen =
-        runScenario(
-            script(new SpecBuilder().size(4), 5),
-            event(at(5), image(4)),
-            event(ROLLING, new ScriptAction.LeaderChange()),
-            event(SETTLED, new ScriptAction.Crash("demo-0-1")),
-            event(SETTLED, new ScriptAction.Delete("demo-0-2")),
-            event(SETTLED, new ScriptAction.FailNode("demo-0-3")),
-            event(SETTLED, new ScriptAction.RestoreNode("demo-0-3")),
-            event(SETTLED, new ScriptAction.Force()),
-            event(SETTLED, apiErrors(Duration.ofMinutes(2))),
-            event(
-                SETTLED,
-                new ScriptAction.Slow("demo-0-0", Duration.ofSeconds(9), Duration.ofMinutes(1))),
-            event(SETTLED, new ScriptAction.Apply(new SpecBuilder().size(3).build(), "shrinks")));
-
-    assertThat(seen.problems()).isEmpty();
-    assertThat(seen.chart().last().missing()).isZero();
-    assertThat(seen.chart().last().desired()).isEqualTo(3);
-  }
-
-  @Test
-  @Tag("B194")
-  @Tag("full")
-  void singleNodeInMemoryRestartsOnlyWithAcceptedDataLoss() {
-    Script single = script(new SpecBuilder().size(1), 2);
-    JsonObject changed = new SpecBuilder().size(1).protoFdMax(16_000).build();
-
-    RunRecording held =
-        runScenario(single, event(at(5), new ScriptAction.Apply(changed, "changes")));
-    RunRecording allowed =
-        runScenario(
-            single, event(at(5), new ScriptAction.Apply(changed, "changes", List.of("test"))));
-
-    assertThat(held.chart().last().missing()).isZero();
-    assertThat(allowed.chart().last().missing()).isPositive();
   }
 
   @Test
@@ -150,12 +107,12 @@ class ScriptRunnerTest {
             event(
                 at(5),
                 new ScriptAction.Apply(new SpecBuilder().size(3).paused(true).build(), "pauses")),
-            event(SETTLED, new ScriptAction.Force()));
+            event(ROLLING, new ScriptAction.Force()));
 
     assertThat(problems(seen))
         .singleElement()
         .asString()
-        .contains("here: the event did not trigger within the time limit: Paused");
+        .contains("the event did not trigger within the time limit: Paused");
   }
 
   @Test
@@ -172,6 +129,39 @@ class ScriptRunnerTest {
   }
 
   @Test
+  void countsAServerThatStopsWithTheFirstAction() {
+    RunRecording seen =
+        runScenario(
+            script(new SpecBuilder().size(4), 5),
+            event(at(0), new ScriptAction.FailNode("demo-0-0")));
+
+    assertThat(seen.chart().minAvailable()).isEqualTo(3);
+  }
+
+  @Test
+  void reportsAnUnmetExpectation() {
+    ScriptAction expect =
+        new ScriptAction.Expect(new Expectation(Expectation.Subject.READY_PODS, "2"));
+
+    assertThat(problems(runScenario(script(new SpecBuilder().size(1), 2), event(at(0), expect))))
+        .containsExactly("READY_PODS: expected 2, but was 1");
+  }
+
+  @Test
+  @Tag("full")
+  void reportsUnknownRecordCountWhenNoNodeIsLeft() {
+    RunRecording seen =
+        runScenario(
+            script(new SpecBuilder().size(1), 1),
+            event(at(10), new ScriptAction.FailNode("host-a")));
+
+    assertThat(seen.passed()).isFalse();
+    assertThat(SimulationReport.render(seen))
+        .contains(
+            "unknown (no Aerospike node is available)", "missing records: unknown at the end");
+  }
+
+  @Test
   void reportsUnknownPodAndNode() {
     RunRecording seen =
         runScenario(
@@ -181,8 +171,8 @@ class ScriptRunnerTest {
 
     assertThat(problems(seen))
         .containsExactly(
-            "here: pod 'demo-0-7' does not exist; existing pods: demo-0-0, demo-0-1, demo-0-2",
-            "here: 'demo-7-7' is neither a Kubernetes node nor a scheduled pod");
+            "pod 'demo-0-7' does not exist; existing pods: demo-0-0, demo-0-1, demo-0-2",
+            "'demo-7-7' is neither a Kubernetes node nor a scheduled pod");
   }
 
   @Test
@@ -195,10 +185,6 @@ class ScriptRunnerTest {
         .startsWith("the initial cluster did not become");
   }
 
-  private static ScriptAction apiErrors(Duration length) {
-    return new ScriptAction.ApiErrors("API server fault", ApiFault.unavailable(), 0.5, length);
-  }
-
   private static ScriptAction image(int size) {
     return new ScriptAction.Apply(
         new SpecBuilder().size(size).image("aerospike:ce-8.1.2.0").build(), "upgrades");
@@ -209,7 +195,7 @@ class ScriptRunnerTest {
   }
 
   private static ScriptEvent event(Trigger moment, ScriptAction action) {
-    return new ScriptEvent("here", moment, action);
+    return new ScriptEvent(moment, action);
   }
 
   private static Script script(SpecBuilder specBuilder, int nodes, ScriptEvent... events) {
@@ -225,8 +211,7 @@ class ScriptRunnerTest {
         1,
         List.of(writer),
         Duration.ofHours(2),
-        Arrays.asList(events),
-        List.of());
+        Arrays.asList(events));
   }
 
   private static RunRecording runScenario(Script script, ScriptEvent... events) {
@@ -241,8 +226,7 @@ class ScriptRunnerTest {
             script.migrationSlowdown(),
             script.writers(),
             script.limit(),
-            Arrays.asList(events),
-            script.expectations()),
+            Arrays.asList(events)),
         "test");
   }
 

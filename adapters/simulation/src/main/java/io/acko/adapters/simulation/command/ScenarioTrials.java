@@ -1,0 +1,91 @@
+package io.acko.adapters.simulation.command;
+
+import io.acko.adapters.simulation.report.ScenarioVerdict;
+import io.acko.adapters.simulation.scenario.demo.StandardScenario;
+import io.acko.adapters.simulation.scenario.script.ScriptRunner;
+import io.acko.adapters.simulation.scenario.timeline.RunRecording;
+import io.acko.adapters.ui.file.InputCluster;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Runs one scenario for one cluster at several fills. Every fill that it reports has been run. */
+final class ScenarioTrials {
+  private static final int FULL = 100;
+  private static final String FILL_IS_NOT_THE_CAUSE =
+      "The run does not pass with almost empty storage either.";
+
+  private final StandardScenario scenario;
+  private final InputCluster cluster;
+  private final long seed;
+  private final NavigableMap<Integer, Trial> trials = new TreeMap<>();
+
+  /** One run. Its verdict decides the terminal's row, the exit code and the HTML report. */
+  record Trial(
+      StandardScenario scenario, int fillPercent, RunRecording run, ScenarioVerdict verdict) {
+    private Trial withNote(String note) {
+      return new Trial(scenario, fillPercent, run, verdict.withNote(note));
+    }
+  }
+
+  ScenarioTrials(StandardScenario scenario, InputCluster cluster, long seed) {
+    this.scenario = scenario;
+    this.cluster = cluster;
+    this.seed = seed;
+  }
+
+  /** Returns the run with the highest fill that passes, or the run without a fill if none does. */
+  Trial atHighestFill() {
+    OptionalInt highest = searchBelow(FULL);
+    Trial trial = Objects.requireNonNull(trials.get(highest.orElse(0)));
+    if (highest.isEmpty()) {
+      return trial.withNote("This happens even with almost empty storage.");
+    }
+    return Optional.ofNullable(trials.higherEntry(trial.fillPercent()))
+        .map(
+            next ->
+                trial.withNote(
+                    "At " + next.getKey() + "%: " + next.getValue().verdict().explanation()))
+        .orElse(trial);
+  }
+
+  /** Returns the run with the user's fill. If it does not pass, it names a fill that does. */
+  Trial at(int fillPercent) {
+    Trial trial = run(fillPercent, _ -> false);
+    if (trial.verdict().passed() || fillPercent == 0) {
+      return trial;
+    }
+    OptionalInt highest = searchBelow(fillPercent);
+    return trial.withNote(
+        highest.isPresent()
+            ? "→ Keep the storage at most "
+                + highest.getAsInt()
+                + "% full. A run with that fill passed."
+            : FILL_IS_NOT_THE_CAUSE);
+  }
+
+  private OptionalInt searchBelow(int tooFull) {
+    return FillSearch.highest(scenario.estimatedFill(cluster), tooFull, this::survives);
+  }
+
+  /** To save time, a run ends when writes stop. The run at 0 may be reported, so it continues. */
+  private boolean survives(int fillPercent) {
+    Predicate<ClusterStatus> hasFailed =
+        status -> fillPercent > 0 && status.problem(Category.STOP_WRITES).isPresent();
+    return run(fillPercent, hasFailed).verdict().passed();
+  }
+
+  private Trial run(int fillPercent, Predicate<ClusterStatus> endsEarly) {
+    String title = cluster.key() + ": " + scenario.text() + ", " + fillPercent + "% full";
+    RunRecording run =
+        ScriptRunner.run(scenario.script(cluster, fillPercent, seed), title, endsEarly);
+    Trial trial = new Trial(scenario, fillPercent, run, ScenarioVerdict.of(run));
+    trials.put(fillPercent, trial);
+    return trial;
+  }
+}
