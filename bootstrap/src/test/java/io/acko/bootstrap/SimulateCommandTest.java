@@ -97,6 +97,21 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
+  void singleReplicaGetsTheCauseButNoUntriedAdvice() throws IOException {
+    String manifest =
+        Files.readString(Path.of("samples/memory-3.yaml")).replace("factor: 2", "factor: 1");
+
+    CliRunner.Result result =
+        new CliRunner().withStdin(manifest).run("simulate", "-", "--fill", "0");
+
+    assertThat(result.code()).isEqualTo(6);
+    assertThat(result.out().replaceAll("\\s+", " "))
+        .contains("drain 0% WAITS", "has replication factor 1")
+        .doesNotContain("command", "to accept", "→");
+  }
+
+  @Test
   void rejectsAFileThatIsNoManifest() {
     CliRunner.Result result = new CliRunner().withStdin("events: []").run("simulate", "-");
 

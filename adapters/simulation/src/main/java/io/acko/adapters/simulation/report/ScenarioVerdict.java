@@ -35,6 +35,10 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
   private static final Pattern COMMAND_WITH_ID =
       Pattern.compile("run: kubectl annotate --overwrite -n \\S+ asc \\S+ [^\\s;]+");
 
+  /** Some messages explain how to consent to a data loss, which no run has tried. */
+  private static final Pattern CONSENT_ADVICE =
+      Pattern.compile("Allow one eviction .*?(?=Cause: )|; to accept the data loss, [^;]*");
+
   /** From best to worst. The exit codes are those of {@code acko plan}. */
   public enum Outcome {
     OK("OK", 0),
@@ -122,12 +126,12 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
             .map(one -> List.of(one.reason().text() + ": " + one.message()))
             .orElseGet(() -> run.problems().stream().map(ObservedProblem::text).toList());
     return new ScenarioVerdict(
-        outcome, figures, notes.stream().map(ScenarioVerdict::withoutSimulatedId).toList());
+        outcome, figures, notes.stream().map(ScenarioVerdict::withoutConsentAdvice).toList());
   }
 
-  private static String withoutSimulatedId(String text) {
+  private static String withoutConsentAdvice(String text) {
     return COMMAND_WITH_ID
-        .matcher(text)
+        .matcher(CONSENT_ADVICE.matcher(text).replaceAll(""))
         .replaceAll("run the command that the real cluster's status shows");
   }
 

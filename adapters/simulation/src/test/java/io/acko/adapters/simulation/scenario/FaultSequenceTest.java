@@ -60,7 +60,7 @@ class FaultSequenceTest {
     cluster.patch("spec: {aerospikeConfig: {xdr: {dcs: []}}}").advance(Duration.ofMinutes(1));
 
     assertThat(cluster.breaker().reason()).isEqualTo("PermanentError");
-    assertThat(cluster.breaker().failures()).isEqualTo(1);
+    assertThat(cluster.timeline()).filteredOn(line -> line.endsWith("attempt failed")).hasSize(1);
     assertThat(cluster.isTrue(ConditionType.STALLED)).isTrue();
     assertThat(cluster.events("PermanentError")).hasSize(1);
     assertThat(cluster.pods()).hasSize(3).allMatch(pod -> pod.ready());

@@ -167,9 +167,14 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
               case BreakerOpenState _ -> "Open";
               case BreakerHalfOpenState _ -> "HalfOpen";
             },
-            status.breaker().state().failures(),
+            status.breaker().isClean() ? 0 : failedAttemptsInARow(),
             status.phase().map(phase -> phase.text()).orElse("-"),
             ready));
+  }
+
+  /** The status cannot give this number: a permanent failure raises its count to the threshold. */
+  private int failedAttemptsInARow() {
+    return (int) attempts.reversed().stream().takeWhile(Attempt::failed).count();
   }
 
   private static String verb(WriteStep step) {
