@@ -76,7 +76,10 @@ public enum StandardScenario {
     JsonObject spec = cluster.withDefaults(Optional.empty()).map("spec");
     String name = spec.text("templateRef", "name").orElse("");
     JsonObject template = cluster.validator().templateValues().getOrDefault(name, JsonObject.EMPTY);
-    return template.overlaidBy(spec.map("overrides")).overlaidBy(spec);
+    boolean inheritsSize = spec.get("size").flatMap(JsonValue::asInteger).orElse(0) == 0;
+    return template
+        .overlaidBy(spec.map("overrides"))
+        .overlaidBy(inheritsSize ? spec.without("size") : spec);
   }
 
   /** Removes what would keep the cluster from starting with the scenario's data. */

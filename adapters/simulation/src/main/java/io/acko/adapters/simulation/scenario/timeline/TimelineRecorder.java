@@ -208,11 +208,12 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /** A cluster can inherit its size from a template. */
+  /** A cluster with the default size of 0 inherits its size from its template. */
   private Optional<Integer> size(StoredObject cluster) {
     return cluster
         .spec()
         .get("size")
+        .filter(size -> size.asInteger().orElse(0) > 0)
         .or(() -> cluster.spec().map("overrides").get("size"))
         .or(() -> template(cluster).flatMap(template -> template.spec().get("size")))
         .flatMap(JsonValue::asInteger);
