@@ -15,9 +15,9 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.OracleSet;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
-import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.script.ScriptActionExecutor;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -26,7 +26,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The running simulation behind a {@link SimulatedCluster}: the model, its oracles and its log. */
 final class ClusterSimulation {
@@ -41,6 +43,9 @@ final class ClusterSimulation {
   private final ClusterKey key;
   private final Settings settings;
   private final Map<String, ClientLoad> clients = new TreeMap<>();
+
+  /** The namespaces whose loss the test has accepted, by the generation of the spec. */
+  private final Map<Long, Set<String>> consents = new TreeMap<>();
 
   /** What a test can choose before its simulation exists. */
   static final class Settings {
@@ -128,9 +133,17 @@ final class ClusterSimulation {
 
   /** The oracles of a client must see the spec that introduces its namespace. */
   void addClients(JsonObject spec) {
-    Script.Writer.forEachNamespace(spec).stream()
-        .map(Script.Writer::namespace)
+    ServerConfig.ofRacks(ClusterSpec.read(spec))
+        .flatMap(config -> config.namespaceNames().stream())
         .forEach(this::client);
+  }
+
+  /** Adds namespaces to the consent for the current change. */
+  void consentToLossOf(List<String> namespaces) {
+    long generation = env.user().cluster().map(StoredObject::generation).orElse(0L);
+    Set<String> accepted = consents.computeIfAbsent(generation, _ -> new TreeSet<>());
+    accepted.addAll(namespaces);
+    env.user().allowDataLoss(List.copyOf(accepted));
   }
 
   ClientLoad client(String namespace) {

@@ -174,6 +174,7 @@ public class SimulatedCluster {
 
   /** Sets the virtual time after which a wait fails. The default is four hours. */
   public SimulatedCluster withTimeout(Duration limit) {
+    require(limit.isPositive(), "limit is " + limit + "; it must be positive");
     timeout = limit;
     return this;
   }
@@ -299,7 +300,7 @@ public class SimulatedCluster {
   public SimulatedCluster acceptDataLoss(String... namespaces) {
     log(Actor.USER, "accepts data loss in " + List.of(namespaces));
     acceptedLosses.addAll(List.of(namespaces));
-    env().user().allowDataLoss(List.of(namespaces));
+    simulation().consentToLossOf(List.of(namespaces));
     return this;
   }
 
@@ -351,6 +352,7 @@ public class SimulatedCluster {
    * reach it.
    */
   public SimulatedCluster isolatePod(String pod, Duration time) {
+    require(time.isPositive(), "time is " + time + "; it must be positive");
     Server server =
         env()
             .aerospike()

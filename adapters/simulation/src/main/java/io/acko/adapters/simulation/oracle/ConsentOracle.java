@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
-import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
 import io.acko.adapters.simulation.aerospike.conf.ConfNumbers;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
@@ -21,6 +20,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Condition;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
    */
   private long bytesAfterRestart(Server server, NodeNamespace data, int pods) {
     long present = server.recordBytes() * loadable(data);
-    boolean onDisk = server.setting(data.namespace(), "storage-engine.filesize") > 0;
+    boolean onDisk = !new DataFiles(server, data.namespace()).paths().isEmpty();
     return onDisk
         ? Math.max(present, mostBytes.getOrDefault(data.namespace(), 0L) / pods)
         : present;
@@ -154,10 +154,24 @@ public final class ConsentOracle implements Oracle, MeshListener {
         List<String> names = List.of(request.group(1).split(",", -1));
         names.stream()
             .filter(name -> !accepted.contains(name) || accepted.containsAll(names))
+            .filter(name -> !refusesDrainsForOneReplica(cluster, condition, name))
             .forEach(name -> requests.put(name, condition.message()));
       }
     }
     return requests;
+  }
+
+  /**
+   * A factor of 1 in the spec can take effect at any time, so drains must be refused before it
+   * does. That is no reason to ask for consent to a restart, because the operator restarts first.
+   */
+  private static boolean refusesDrainsForOneReplica(
+      StoredObject cluster, Condition condition, String namespace) {
+    JsonObject spec = ExpectedState.document(cluster);
+    return condition.reason().equals(Reason.EVICTION_WOULD_LOSE_DATA.text())
+        && number(spec, "size") > 1
+        && spec.objects("aerospikeConfig", "namespaces")
+            .anyMatch(one -> one.has("name", namespace) && number(one, "replication-factor") == 1);
   }
 
   private boolean isJustified(StoredObject cluster, String namespace) {
@@ -202,14 +216,13 @@ public final class ConsentOracle implements Oracle, MeshListener {
   /** Returns the namespace as the spec has it for a pod; empty if it is removed. */
   private static JsonObject desired(StoredObject cluster, StoredObject pod, String namespace) {
     JsonObject config =
-        cluster
-            .spec()
+        ExpectedState.document(cluster)
             .objects("rackConfig", "racks")
             .filter(rack -> rack.text("id").equals(pod.label(ObjectNames.RACK_LABEL)))
             .map(rack -> rack.map("aerospikeConfig"))
             .filter(own -> own.has("namespaces"))
             .findFirst()
-            .orElse(cluster.spec().map("aerospikeConfig"));
+            .orElse(ExpectedState.document(cluster).map("aerospikeConfig"));
     return config
         .objects("namespaces")
         .filter(one -> one.has("name", namespace))
@@ -223,15 +236,9 @@ public final class ConsentOracle implements Oracle, MeshListener {
     if (desired.isEmpty()) {
       return true;
     }
-    ConfBlock running =
-        server.startParameters().conf().namespaces().stream()
-            .filter(block -> block.name().equals(namespace))
-            .findFirst()
-            .orElseThrow()
-            .block("storage-engine");
+    DataFiles stored = new DataFiles(server, namespace);
     JsonObject next = desired.map("storage-engine");
-    List<String> files =
-        Stream.concat(running.values("file").stream(), running.values("device").stream()).toList();
+    List<String> files = stored.paths();
     List<String> nextFiles =
         Stream.of("file", "files", "device", "devices")
             .flatMap(key -> Stream.concat(next.text(key).stream(), next.list(key).texts().stream()))
@@ -239,22 +246,25 @@ public final class ConsentOracle implements Oracle, MeshListener {
     // A pod that is recreated for any reason starts with these settings, so all pods can at once.
     if (!nextFiles.containsAll(files)
         || (!files.isEmpty() && movesPvc(cluster, pod))
-        || (!files.isEmpty() && number(next, "filesize") < running.number("filesize", 0))) {
+        || (!files.isEmpty()
+            && number(next, "filesize") < server.setting(namespace, "storage-engine.filesize"))) {
       return true;
     }
     boolean stopsAllCopies =
-        server.clusterView().size() == 1 || cluster.spec().map("lifecycle").isTrue("hibernated");
+        server.clusterView().size() == 1
+            || ExpectedState.document(cluster).map("lifecycle").isTrue("hibernated");
     boolean returnsWithRecords =
         !files.isEmpty()
             && !next.isTrue("cold-start-empty")
-            && !cluster.spec().map("storage").isTrue("deleteLocalStorageOnRestart")
-            && files.stream().allMatch(file -> isOnLastingPvc(pod, server, file));
+            && !ExpectedState.document(cluster).map("storage").isTrue("deleteLocalStorageOnRestart")
+            && stored.areOnLastingPvcs(store);
     return stopsAllCopies && !returnsWithRecords;
   }
 
   /** Returns whether the spec mounts a PVC of the pod at another path, or another part of it. */
   private static boolean movesPvc(StoredObject cluster, StoredObject pod) {
-    for (JsonObject volume : cluster.spec().objects("storage", "volumes").toList()) {
+    for (JsonObject volume :
+        ExpectedState.document(cluster).objects("storage", "volumes").toList()) {
       JsonObject next = volume.map("aerospike");
       boolean moved =
           pod.spec()
@@ -272,13 +282,6 @@ public final class ConsentOracle implements Oracle, MeshListener {
       }
     }
     return false;
-  }
-
-  private boolean isOnLastingPvc(StoredObject pod, Server server, String file) {
-    String volume = server.startParameters().mounts().volume(file);
-    return pod.pvcNames().stream()
-        .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
-        .anyMatch(pvc -> !pvc.terminating() && (volume + "/").startsWith(pvc.uid().text() + "/"));
   }
 
   /** Assumes the fullest case: one pod is away, with the lower of the old and the new limits. */

@@ -138,7 +138,10 @@ public final class DataAtRiskOracle implements Oracle {
             .toList();
     List<String> missing =
         records.stream().filter(key -> read(servers, key) instanceof Read.NotFound).toList();
-    unreported = unreported.isEmpty() ? missing : unreported;
+    // An accepted loss needs no report either if the servers crashed and their pods stayed.
+    if (unreported.isEmpty() && !consent.isInEffect()) {
+      unreported = missing;
+    }
     // Only records that are written once, before the faults: a crash may drop a recent write.
     records = held.stream().filter(key -> key.startsWith("rest-")).toList();
   }
@@ -178,10 +181,20 @@ public final class DataAtRiskOracle implements Oracle {
   }
 
   private boolean hasLostStorage(Member member) {
-    return member.pvcs().isEmpty()
+    return !survivesRestart(member)
         ? hasStopped(member)
         : refilled.contains(member.pod().uid().text())
             || member.pvcs().stream().anyMatch(pvc -> !exists(pvc));
+  }
+
+  private boolean survivesRestart(Member member) {
+    // The server can have started during the reconcile that found the cluster stable.
+    return member
+        .server()
+        .or(() -> aerospike.server(member.pod().key()))
+        .map(server -> new DataFiles(server, client.namespace()))
+        .map(files -> files.areOn(member.pvcs()) && !files.areIgnoredAtStart())
+        .orElse(!member.pvcs().isEmpty());
   }
 
   private boolean hasStopped(Member member) {

@@ -10,6 +10,7 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
@@ -24,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,9 @@ public final class EventDedupOracle implements Oracle {
   /** Each change of a pod's readiness justifies one more event. */
   private int readinessChanges;
 
+  /** So does each retry that the user forces, because it can open the breaker again. */
+  private int forcedRetries;
+
   public EventDedupOracle(SimulationEngine engine, OracleViolations violations) {
     this.engine = engine;
     this.violations = violations;
@@ -72,6 +77,12 @@ public final class EventDedupOracle implements Oracle {
       readinessChanges++;
     }
     if (change.isOf(Kinds.CLUSTER)) {
+      Optional<String> force = change.after().annotation(ForceRetryAnnotation.ANNOTATION);
+      if (change.by() == StoreWriter.USER
+          && force.isPresent()
+          && !force.equals(change.before().annotation(ForceRetryAnnotation.ANNOTATION))) {
+        forcedRetries++;
+      }
       Uid uid = change.after().uid();
       openings.put(uid.text(), change.after().clusterStatus().breaker().openCount());
     } else if (change.isOf(Kinds.EVENT)
@@ -189,7 +200,7 @@ public final class EventDedupOracle implements Oracle {
     if (before != null && before == state && times.size() > 1) {
       violations.report(this, reason + " was emitted again for the same state: " + message);
     }
-    if (times.size() > MAX_PER_REASON + readinessChanges) {
+    if (times.size() > MAX_PER_REASON + readinessChanges + forcedRetries) {
       violations.report(this, reason + " was emitted " + times.size() + " times within an hour");
     }
   }

@@ -57,13 +57,18 @@ final class ExpectedState {
 
   /** Returns the spec merged with the template snapshot. */
   static ClusterSpec spec(StoredObject cluster) {
+    return ClusterSpec.read(document(cluster));
+  }
+
+  /** Like {@link #spec}, as JSON. */
+  static JsonObject document(StoredObject cluster) {
     JsonObject template =
         cluster
             .clusterStatus()
             .templateSnapshot()
             .map(TemplateSnapshot::spec)
             .orElse(JsonObject.EMPTY);
-    return ClusterSpec.read(EffectiveSpec.of(cluster.spec(), template, names(cluster)));
+    return EffectiveSpec.of(cluster.spec(), template, names(cluster));
   }
 
   /** A hibernated cluster keeps what its pods ran, apart from their metadata and the registry. */

@@ -254,7 +254,9 @@ public final class HolderTracker implements Oracle, MeshListener {
   private boolean hasDesiredSize(List<Server> running) {
     return store.list(Kinds.POD).size() == running.size()
         && store.list(Kinds.CLUSTER).stream()
-            .anyMatch(cluster -> cluster.spec().integer("size").orElse(0) == running.size());
+            .anyMatch(
+                cluster ->
+                    ExpectedState.document(cluster).integer("size").orElse(0) == running.size());
   }
 
   /** Returns the smallest number of replicas above 1 among the persistent namespaces, or else 1. */

@@ -94,7 +94,9 @@ public final class LastReplicaOracle implements Oracle {
   List<String> lastReplicasOn(StoredObject pod, StoreWriter by, boolean returns) {
     Optional<Server> server = aerospike.server(pod.key()).filter(Server::isRunning);
     boolean downtimeOnly =
-        returns && keepsPvcs(pod) && (history.hasFault() || aerospike.mesh().running().size() == 1);
+        returns
+            && server.filter(this::keepsRecords).isPresent()
+            && (history.hasFault() || aerospike.mesh().running().size() == 1);
     if (server.isEmpty() || downtimeOnly) {
       return List.of();
     }
@@ -111,11 +113,9 @@ public final class LastReplicaOracle implements Oracle {
     return exemption.isPresent() ? List.of() : List.copyOf(held);
   }
 
-  private boolean keepsPvcs(StoredObject pod) {
-    return !pod.pvcNames().isEmpty()
-        && pod.pvcNames().stream()
-            .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
-            .noneMatch(StoredObject::terminating);
+  private boolean keepsRecords(Server server) {
+    DataFiles files = new DataFiles(server, client.namespace());
+    return files.areOnLastingPvcs(store) && !files.areIgnoredAtStart();
   }
 
   /** Returns the keys for which the server has the acknowledged value. */

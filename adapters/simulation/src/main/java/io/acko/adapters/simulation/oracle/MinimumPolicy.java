@@ -37,7 +37,7 @@ record MinimumPolicy(
           Map.of());
 
   static MinimumPolicy of(StoredObject cluster, Collection<StoredObject> statefulSets) {
-    JsonObject spec = cluster.spec();
+    JsonObject spec = ExpectedState.document(cluster);
     JsonObject config = spec.map("aerospikeConfig");
     LifecycleSettings lifecycle = LifecycleSettings.in(spec);
     Set<String> expendable = new TreeSet<>(lifecycle.cacheNamespaces());

@@ -39,12 +39,17 @@ final class UserConsent {
       permanent =
           cluster.spec().map("lifecycle").list("cacheNamespaces").texts().contains(namespace);
     }
-    if (coversChange || permanent) {
+    if (isInEffect()) {
       store.list(Kinds.POD).forEach(pod -> pods.add(pod.uid().text()));
     }
   }
 
   boolean covers(StoredObject pod) {
     return pods.contains(pod.uid().text());
+  }
+
+  /** Returns whether the namespace is a cache, or its loss is accepted for the current change. */
+  boolean isInEffect() {
+    return coversChange || permanent;
   }
 }

@@ -3,14 +3,12 @@ package io.acko.adapters.simulation.oracle;
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.Quantity;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Checks that no server enlarges a data file beyond the capacity of its volume. */
@@ -19,7 +17,7 @@ public final class VolumeSizeOracle implements Oracle {
   private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
 
-  /** The size in bytes of the data file, by the UID of its PVC. */
+  /** The size in bytes of each data file, by the UID of its PVC and its path. */
   private final Map<String, Long> fileSizes = new TreeMap<>();
 
   public VolumeSizeOracle(
@@ -32,20 +30,22 @@ public final class VolumeSizeOracle implements Oracle {
   @Override
   public void changed(StoreChange change) {
     if (change.isOfDatabasePod()) {
-      ObjectKey pod = change.key();
-      Optional<StoredObject> pvc = store.get(pod.sibling(Kinds.PVC, "data-vol-" + pod.name()));
-      Optional<Server> server =
-          aerospike
-              .server(pod)
-              .filter(one -> one.isRunning() && one.nodeNamespace("test").isPresent());
-      if (pvc.isPresent() && server.isPresent()) {
-        check(pvc.get(), server.get().setting("test", "storage-engine.filesize"));
+      aerospike.server(change.key()).filter(Server::isRunning).ifPresent(this::checkFiles);
+    }
+  }
+
+  private void checkFiles(Server server) {
+    for (var data : server.namespaces()) {
+      DataFiles files = new DataFiles(server, data.namespace());
+      long size = server.setting(data.namespace(), "storage-engine.filesize");
+      for (String path : files.paths()) {
+        files.pvcOf(path, store.list(Kinds.PVC)).ifPresent(pvc -> check(pvc, path, size));
       }
     }
   }
 
-  private void check(StoredObject pvc, long size) {
-    Long before = fileSizes.put(pvc.uid().text(), size);
+  private void check(StoredObject pvc, String path, long size) {
+    Long before = fileSizes.put(pvc.uid().text() + path, size);
     String capacity =
         pvc.status() instanceof ObjectStatus.Fields(var fields)
             ? fields.text("capacity", "storage").orElse("0")

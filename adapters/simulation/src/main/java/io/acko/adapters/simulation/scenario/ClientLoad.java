@@ -26,6 +26,7 @@ public final class ClientLoad {
   private final Duration pause;
   private final RandomStream random;
   private final SimulatedClient client;
+  private boolean hasBegun;
   private long added;
   private long writes;
   private long acknowledged;
@@ -72,8 +73,15 @@ public final class ClientLoad {
     }
   }
 
-  /** Starts writing until the end of the run. */
+  /**
+   * Starts writing until the end of the run. A second call does nothing, because writing the first
+   * records again would hide their loss.
+   */
   public void begin() {
+    if (hasBegun) {
+      return;
+    }
+    hasBegun = true;
     fill();
     rewrite();
     addNowAndThen();
