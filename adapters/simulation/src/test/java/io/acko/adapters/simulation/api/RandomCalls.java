@@ -32,6 +32,7 @@ final class RandomCalls {
               "^'.*' is neither a Kubernetes node nor a scheduled pod",
               "^the cluster was not ready within",
               "^the condition did not hold within",
+              "^the operator is not running; call startOperator",
               "If the test expects that, call acceptDataLoss"));
 
   private record Call(String method, Runnable action) {}
@@ -183,6 +184,7 @@ final class RandomCalls {
   private List<Call> repairs() {
     return List.of(
         new Call("forceRetry", cluster::forceRetry),
+        new Call("reconcile", cluster::reconcile),
         new Call(
             "acceptDataLoss",
             () ->

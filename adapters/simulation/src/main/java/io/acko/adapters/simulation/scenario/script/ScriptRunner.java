@@ -21,6 +21,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -96,7 +98,8 @@ public final class ScriptRunner {
       engine.run(USAGE_OBSERVED);
     }
     // Messages give times in whole seconds, which match the timeline only if it starts on one.
-    engine.run(Duration.ofSeconds(1).minusNanos(engine.now().getNano()));
+    Instant nextSecond = engine.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    engine.run(Duration.between(engine.now(), nextSecond));
     recorder.restart();
     begin = engine.clock().elapsed();
     write();
