@@ -29,6 +29,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,6 +48,7 @@ class DocumentedChangeEffectsTest {
       new ReconcilePlanner("tested", CircuitBreakerConfig.DEFAULT);
 
   @Test
+  @Tag("full")
   void fieldsDocumentedAsRestartFreeKeepPodHashes() throws IOException, InvalidYamlException {
     JsonObject spec =
         YamlCodec.read("f", Files.readString(Path.of("samples/file-3.yaml")))

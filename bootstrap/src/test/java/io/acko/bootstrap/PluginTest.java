@@ -47,6 +47,7 @@ class PluginTest {
   }
 
   @Test
+  @Tag("full")
   void runsThroughSymlinkAndShowsPluginNameInHelp() throws IOException, InterruptedException {
     assertThat(run(0, "explain", "spec.size")).contains("spec.size").contains("on change");
     assertThat(run(0, "--help")).contains("Usage: kubectl acko");

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -208,6 +209,7 @@ class HibernationPolicyTest {
     "1, 1, (as): unknown failure, true",
     "1, 1, (config): 10000 system file descriptors not enough, false"
   })
+  @Tag("full")
   void failedResumeProposesDataLossOnlyWithoutABetterCure(
       int size, int failing, String log, boolean proposed) {
     ClusterSpec spec = size == 1 ? singlePod() : Clusters.persistent(size);

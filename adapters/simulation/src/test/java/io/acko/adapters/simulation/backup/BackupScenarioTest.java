@@ -123,6 +123,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void scheduledBackupOutlastsAnOutageWithoutBeingCalledFailed() {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
@@ -164,6 +165,7 @@ class BackupScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void restoreThatHasWrittenNothingMakesTrials() {
     BackupFixture fixture = withBackup();
     ObjectKey restore = fixture.restoreNewest("one");

@@ -147,6 +147,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("full")
   void detectsPdbThatIsFrozenWhileTheBreakerIsOpen() {
     cluster.expectViolations("PdbOracle", "EvictionOracle");
     SafetyBugs.pdbFrozenWhileOpen().apply(env);

@@ -16,6 +16,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling restart of an in-memory cluster while one of four pods is Pending. */
@@ -26,6 +27,7 @@ class IgnorablePodTest {
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(7, MeshSettings.slow());
 
   @Test
+  @Tag("full")
   void skipsPendingPodOnlyWithMaxIgnorablePods() {
     cluster.startOperator();
     want(15_000, 0);

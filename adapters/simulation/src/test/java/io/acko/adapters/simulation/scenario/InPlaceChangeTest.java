@@ -75,6 +75,7 @@ class InPlaceChangeTest {
   }
 
   @Test
+  @Tag("full")
   void resumeDoesNotWaitForTheCapacityOfALargerFile() {
     apply(spec -> spec.hibernated(true));
 

@@ -114,6 +114,7 @@ class MissingMemberTest {
   }
 
   @Test
+  @Tag("full")
   void repeatedOutagesShareOnePairOfEventsFromTheFourthOn() {
     startWithSize(3);
     for (int outage = 0; outage < 10; outage++) {

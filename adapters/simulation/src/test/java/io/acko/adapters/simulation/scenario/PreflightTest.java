@@ -144,6 +144,7 @@ class PreflightTest {
   }
 
   @Test
+  @Tag("full")
   void waitsUntilAQuotaHasRoomForASmallPod() {
     AtomicBoolean isFull = new AtomicBoolean(true);
     refusePreflightPods("exceeded quota", _ -> isFull.get());

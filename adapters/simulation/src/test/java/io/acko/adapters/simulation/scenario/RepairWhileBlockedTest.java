@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,11 +59,13 @@ class RepairWhileBlockedTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void restoresAStatefulSetThatWasScaledToZero(Block block) {
     requireRestored(block, () -> scale(0));
   }
 
   @Test
+  @Tag("full")
   void restoresTheAppliedSpecIfAPolicyRejectsTheAcceptedOne() {
     String image = start();
     String denial = "admission webhook \"images.example.com\" denied the request: not approved";
@@ -83,6 +86,7 @@ class RepairWhileBlockedTest {
   }
 
   @Test
+  @Tag("full")
   void restoresAnAcceptedSpecThatHasServedOnSomePods() {
     start();
     cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.9"));
@@ -141,6 +145,7 @@ class RepairWhileBlockedTest {
   }
 
   @Test
+  @Tag("full")
   void restoresTheAppliedSpecWhileAPodOfAnotherRackFails() {
     cluster.spec().racks(2);
     String image = start(4);
@@ -153,6 +158,7 @@ class RepairWhileBlockedTest {
   }
 
   @Test
+  @Tag("full")
   void restoresARackWithTheReplicationFactorOfTheRunningNodes() {
     cluster.spec().racks(2);
     String image = start(4);
@@ -167,6 +173,7 @@ class RepairWhileBlockedTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("full")
   void restoresARackThatIsBeingRemoved(boolean breakerIsOpen) {
     cluster.spec().racks(2).size(4).pvcs(true);
     cluster.withoutWebhook().start().writeRecords(50).advance(Duration.ofMinutes(1));
@@ -182,6 +189,7 @@ class RepairWhileBlockedTest {
   }
 
   @Test
+  @Tag("full")
   void anEditDuringTheRepairDoesNotStartAllPodsWithTheFailedSpec() {
     String image = start();
     cluster.edit(Block.FAILED_POD.edit).advance(WHILE);

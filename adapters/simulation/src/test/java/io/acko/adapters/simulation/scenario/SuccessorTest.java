@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class SuccessorTest {
     "QUOTA_EXCEEDED, exceeded quota",
     "WEBHOOK_DOWN, failed calling webhook"
   })
+  @Tag("full")
   void waitsWhileTheApiServerWouldRefuseTheSuccessor(Restriction.Type type, String quote) {
     Restriction restriction = new Restriction(type, Kinds.POD, /* quota= */ 1);
     kubernetes.store().impose(restriction);
@@ -121,6 +123,7 @@ class SuccessorTest {
   }
 
   @Test
+  @Tag("full")
   void podsThatMustMoveDoNotRestartInOneBatch() {
     cluster.edit(spec -> spec.size(4).replicationFactor(3).batches(true)).awaitReady();
     List<String> before = cluster.podUids();

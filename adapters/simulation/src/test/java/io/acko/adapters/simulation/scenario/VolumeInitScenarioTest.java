@@ -159,6 +159,7 @@ class VolumeInitScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void survivesPodDeletionAtEveryInitStep() {
     for (int which = 1; which <= 12; which++) {
       new Run().losingTheWaiting(which).verify("step " + which);
