@@ -93,4 +93,13 @@ class ConnectionTest {
     assertThat(result.code()).isEqualTo(2);
     assertThat(result.err()).hasLineCount(1).contains("did you mean ACKO_KUBECONFIG?");
   }
+
+  @Test
+  void backupListWarnsOfAnUnreadableCluster() {
+    CliRunner.Result result =
+        new CliRunner()
+            .run("backup", "list", "demo", "--from", "pvc://c", "--kubeconfig", kubeconfig);
+
+    assertThat(result.err()).contains("without the pod settings of team/demo");
+  }
 }

@@ -174,8 +174,38 @@ class NoFallbackTest {
             "name: demo", "name: demo\n  annotations: {acko.io/allow-data-loss: test@1}");
     String plan = "plan - --no-simulation --from " + FILE;
 
-    assertThat(run(edited, plan).out()).contains("evicts sooner", "verdict: UNKNOWN");
+    CliRunner.Result unknown = run(edited, plan);
+    assertThat(unknown.out()).contains("evicts sooner", "verdict: UNKNOWN");
+    assertThat(unknown.code()).isEqualTo(7);
     assertThat(run(allowed, plan).out()).contains("verdict: COULD LOSE DATA");
+  }
+
+  @Test
+  @Tag("full")
+  void editedTemplateIsPlannedWithTheResyncAnnotation() throws IOException {
+    String current =
+        Files.readString(Path.of("samples/templated.yaml")).replace("factor: 2", "factor: 1");
+    String edited = current.replace("cpu: 100m", "cpu: 200m");
+    String resynced =
+        edited.replace(
+            "name: templated", "name: templated\n  annotations: {acko.io/resync-template: 'true'}");
+    Path from = Files.writeString(folder.resolve("from"), current);
+    String plan = "plan - --no-simulation --from " + from;
+
+    assertThat(run(edited, plan).out()).contains("no spec changes");
+    assertThat(run(resynced, plan).out()).contains("200m", "verdict: COULD LOSE DATA");
+    assertFails(run(current + NEXT + resynced, "plan - --simulate"), 2, "a second version");
+    Files.writeString(from, current.substring(current.indexOf(NEXT)));
+    assertFails(run(resynced, plan), 2, "does not have the current version");
+  }
+
+  @Test
+  @Tag("full")
+  void planNamesTheUnknownSettingOfTheCurrentSpec() {
+    String current = cluster + "    service: {setting-of-tomorrow: 1}";
+
+    assertFails(
+        run(current, "plan " + FILE + " --from -"), 1, "setting-of-tomorrow of the current");
   }
 
   private static CliRunner.Result run(String input, String words) {

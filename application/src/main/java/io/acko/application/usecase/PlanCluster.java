@@ -13,6 +13,7 @@ import io.acko.application.plan.RenderedManifests;
 import io.acko.application.plan.ResumeImpact;
 import io.acko.application.plan.RolloutForecast;
 import io.acko.application.plan.RolloutForecaster;
+import io.acko.application.plan.TemplateChange;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeCommander;
@@ -49,6 +50,7 @@ public final class PlanCluster {
   private final AerospikeInfoReader infoReader;
   private final AerospikeCommander commander;
   private final TimeSource time;
+  private final TemplateRepository templates;
 
   /**
    * Creates the use case.
@@ -67,33 +69,43 @@ public final class PlanCluster {
     this.infoReader = infoReader;
     this.commander = commander;
     this.time = time;
+    this.templates = templates;
   }
 
   /** Returns what would happen if this spec replaced the stored one. */
   public Reading<ChangePreview> plan(ClusterKey key, ClusterSpec desiredSpec) {
-    return plan(key, desiredSpec, /* simulated= */ false);
+    return plan(key, desiredSpec, TemplateChange.NONE);
+  }
+
+  /** Returns what would happen if this spec and these templates replaced the stored ones. */
+  public Reading<ChangePreview> plan(ClusterKey key, ClusterSpec desiredSpec, TemplateChange edit) {
+    return plan(key, desiredSpec, edit, /* simulated= */ false);
   }
 
   /** Previews a change on a simulated cluster, whose statistics do not apply to the real one. */
-  public Reading<ChangePreview> planSimulated(ClusterKey key, ClusterSpec desiredSpec) {
-    return plan(key, desiredSpec, /* simulated= */ true);
+  public Reading<ChangePreview> planSimulated(
+      ClusterKey key, ClusterSpec desiredSpec, TemplateChange edit) {
+    return plan(key, desiredSpec, edit, /* simulated= */ true);
   }
 
-  private Reading<ChangePreview> plan(ClusterKey key, ClusterSpec desiredSpec, boolean simulated) {
+  private Reading<ChangePreview> plan(
+      ClusterKey key, ClusterSpec desiredSpec, TemplateChange edit, boolean simulated) {
     return switch (clusters.observe(key)) {
       case ReadResult.Unknown(String why) -> new Reading.Unknown<>(why);
       case ReadResult.NotFound<ObservedCluster> _ ->
-          new Reading.Known<>(creation(key, desiredSpec));
+          new Reading.Known<>(creation(key, desiredSpec, edit));
       case ReadResult.Found(ObservedCluster observed) ->
-          new Reading.Known<>(change(observed, desiredSpec, simulated));
+          new Reading.Known<>(change(observed, desiredSpec, edit, simulated));
     };
   }
 
-  private ChangePreview creation(ClusterKey key, ClusterSpec desiredSpec) {
+  private ChangePreview creation(ClusterKey key, ClusterSpec desiredSpec, TemplateChange edit) {
     Instant now = time.now();
     ClusterResource created =
-        clusters.resolve(
-            RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec));
+        edit.resolve(
+            RenderedManifests.fresh(key, RenderedManifests.NOT_CREATED_YET, desiredSpec),
+            templates,
+            now);
     ObservedCluster nothing = RenderedManifests.withoutObjects(created);
     RenderedManifests after = RenderedManifests.of(planner, created, now);
     ReconcileDecision next = planner.plan(nothing, now);
@@ -118,10 +130,11 @@ public final class PlanCluster {
         RolloutForecaster.withoutSteps(next));
   }
 
-  private ChangePreview change(ObservedCluster cluster, ClusterSpec given, boolean simulated) {
+  private ChangePreview change(
+      ObservedCluster cluster, ClusterSpec given, TemplateChange edit, boolean simulated) {
     Instant now = time.now();
     ClusterResource stored = cluster.resource();
-    ClusterResource desired = clusters.resolve(with(stored, given));
+    ClusterResource desired = edit.resolve(with(stored, given), templates, now);
     ClusterSpec desiredSpec = desired.spec();
     ObservedCluster withNodeInfo = withNodeInfo(cluster.withResource(desired));
     ObservedCluster observed = withNodeInfo.withResource(stored);

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.scenario.demo.PlanSimulation;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.TemplateChange;
 import io.acko.application.usecase.PlanCluster;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Reading;
@@ -51,7 +52,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   }
 
   @Override
-  public Reading<ChangePreview> plan(ClusterSpec desired) {
+  public Reading<ChangePreview> plan(ClusterSpec desired, TemplateChange templates) {
     if (problem.isPresent()) {
       return new Reading.Unknown<>(problem.get());
     }
@@ -63,7 +64,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
             ports.infoReader(),
             ports.commander(),
             ports.time())
-        .planSimulated(key, desired);
+        .planSimulated(key, desired, templates);
   }
 
   @Override

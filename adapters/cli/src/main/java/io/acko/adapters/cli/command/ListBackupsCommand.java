@@ -11,6 +11,7 @@ import io.acko.domain.backup.job.JobResults;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
@@ -94,7 +95,16 @@ final class ListBackupsCommand extends StoreCommand {
         store
             .destination()
             .orElseThrow(() -> new UsageException("the schedule has no valid store"));
-    JsonObject cluster = services.reader().stored(key).found().orElse(JsonObject.EMPTY);
+    ReadResult<JsonObject> stored = services.reader().stored(key);
+    // This is no error: the list is the same, and after a disaster even the CRD may be missing.
+    if (stored instanceof ReadResult.Unknown<JsonObject>(String why)) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              "warning: the Job runs without the pod settings of %s, which cannot be read: %s"
+                  .formatted(key, why));
+    }
+    JsonObject cluster = stored.found().orElse(JsonObject.EMPTY);
     ClusterSpec database = ClusterSpec.read(cluster.map("spec"));
     UnwatchedResources selectors =
         services

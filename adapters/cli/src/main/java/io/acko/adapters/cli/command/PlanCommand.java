@@ -9,10 +9,13 @@ import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.ui.file.FileOptions;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.adapters.ui.file.InputFiles;
+import io.acko.adapters.ui.file.OfflineValidator;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.TemplateChange;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.failure.ValidationFinding;
@@ -108,9 +111,12 @@ public final class PlanCommand extends CliCommand {
       }
     }
     List<ParsedResource> planned = clusters.stream().map(InputCluster::resource).toList();
+    List<String> usedTemplates =
+        clusters.stream().flatMap(cluster -> cluster.templateName().stream()).toList();
     List<String> skipped =
         given.stream()
             .filter(one -> !planned.contains(one))
+            .filter(one -> !isTemplate(one) || !usedTemplates.contains(one.name()))
             .map(one -> one.kind() + "/" + one.name())
             .toList();
     results.addSkipped(skipped);
@@ -118,6 +124,23 @@ public final class PlanCommand extends CliCommand {
       writer().text("", "changes of these objects are not planned: " + String.join(", ", skipped));
     }
     return clusters;
+  }
+
+  private static boolean isTemplate(ParsedResource given) {
+    return OfflineValidator.kind(given).equals(Optional.of(ValidatedResourceKind.TEMPLATE));
+  }
+
+  /** With two versions in one input, the current spec would also get the values of the last. */
+  private static void requireOneVersionOfEachTemplate(List<ParsedResource> given) {
+    Map<String, JsonObject> seen = new TreeMap<>();
+    for (ParsedResource template : given.stream().filter(PlanCommand::isTemplate).toList()) {
+      JsonObject values = template.object().map("spec");
+      if (!seen.computeIfAbsent(template.name(), _ -> values).equals(values)) {
+        throw new UsageException(
+            "%s: this is a second version of the template '%s'; name the file with the current cluster and template with --from"
+                .formatted(template.location("metadata"), template.name()));
+      }
+    }
   }
 
   private int planLive(List<ParsedResource> given) {
@@ -145,7 +168,7 @@ public final class PlanCommand extends CliCommand {
       return;
     }
     printPlan(
-        services.plan().plan(cluster.key(), desired),
+        services.plan().plan(cluster.key(), desired, templateChange(cluster)),
         preview -> PlanPrinter.live(preview, env.time().now()),
         cluster,
         stored,
@@ -164,6 +187,7 @@ public final class PlanCommand extends CliCommand {
       spec.commandLine().getErr().println(MissingSimulatorCommand.MESSAGE);
       return MissingSimulatorCommand.EXIT_CODE;
     }
+    requireOneVersionOfEachTemplate(resources);
     String namespace = connection.namespaceOr("default");
     List<InputCluster> given = clusters(resources, namespace);
     List<Change> changes =
@@ -199,12 +223,24 @@ public final class PlanCommand extends CliCommand {
     ClusterKey key = version.after().key();
     SimulatedCluster simulation =
         simulator.start(key, version.templates(), before.map(PlanCommand::spec));
+    List<String> unknown = version.before().map(PlanCommand::unknownSettings).orElse(List.of());
+    if (simulation.problem().isPresent() && !unknown.isEmpty()) {
+      unreadable(
+          key,
+          "the simulated server does not know %s of the current spec; plan against the live cluster, or leave that out of both specs"
+              .formatted(String.join(", ", unknown)));
+      return;
+    }
     printPlan(
-        simulation.plan(desired),
+        simulation.plan(desired, templateChange(version.after())),
         PlanPrinter::simulated,
         version.after(),
         before,
         () -> Optional.of(simulation));
+  }
+
+  private static TemplateChange templateChange(InputCluster cluster) {
+    return new TemplateChange(cluster.validator().templateValues(), cluster.requestsResync());
   }
 
   private static ClusterSpec spec(JsonObject object) {
@@ -236,6 +272,8 @@ public final class PlanCommand extends CliCommand {
       skipSimulation(
           "the simulated server does not know %s. Only the real server can show whether it accepts that, and the verdict below assumes that it does"
               .formatted(String.join(", ", unknownSettings)));
+    } else if (showsRollout && before.isPresent() && cluster.requestsResync()) {
+      skipSimulation("it cannot resync a template. The plan and the verdict include the resync");
     } else if (showsRollout) {
       simulation
           .get()
@@ -301,11 +339,22 @@ public final class PlanCommand extends CliCommand {
   /** One spec change. {@code before} is empty for a new cluster. */
   private record Change(Optional<InputCluster> before, InputCluster after) {
     /**
-     * A cluster keeps its copy of an edited template, so the current version of a template counts.
+     * Returns the templates to start with: the current version of the one that the cluster uses,
+     * and the new version of the others.
      */
     Map<String, JsonObject> templates() {
-      Map<String, JsonObject> templates = new TreeMap<>(after.validator().templateValues());
-      before.ifPresent(old -> templates.putAll(old.validator().templateValues()));
+      Map<String, JsonObject> current =
+          before.map(old -> old.validator().templateValues()).orElse(Map.of());
+      Map<String, JsonObject> templates = new TreeMap<>(current);
+      templates.putAll(after.validator().templateValues());
+      Optional<String> inUse = before.flatMap(InputCluster::templateName);
+      Optional<JsonObject> copy = inUse.map(current::get);
+      if (inUse.isPresent() && copy.isEmpty() && after.requestsResync()) {
+        throw new UsageException(
+            "%s asks for a resync, but --from does not have the current version of the template '%s'; add it to that file"
+                .formatted(after.key(), inUse.get()));
+      }
+      copy.ifPresent(values -> templates.put(inUse.orElseThrow(), values));
       Optional<String> missing =
           Stream.concat(before.stream(), Stream.of(after))
               .flatMap(cluster -> cluster.templateName().stream())

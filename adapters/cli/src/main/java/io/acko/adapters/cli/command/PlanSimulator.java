@@ -2,6 +2,7 @@ package io.acko.adapters.cli.command;
 
 import io.acko.adapters.cli.output.SimulatedChange;
 import io.acko.application.plan.ChangePreview;
+import io.acko.application.plan.TemplateChange;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
@@ -27,7 +28,7 @@ public interface PlanSimulator {
     Optional<String> problem();
 
     /** Previews the next reconcile for a spec and changes nothing. */
-    Reading<ChangePreview> plan(ClusterSpec desired);
+    Reading<ChangePreview> plan(ClusterSpec desired, TemplateChange templates);
 
     /**
      * Applies a spec and runs the operator until it finishes or makes no more progress.

@@ -55,6 +55,7 @@ public final class YamlCodec {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(file)
+            .setSchema(new KubectlScalars())
             .setAllowNonScalarKeys(true) // Reported later as an unknown field, with its line.
             .setCodePointLimit(MAX_INPUT_LENGTH)
             .build();
@@ -128,6 +129,7 @@ public final class YamlCodec {
     plain.forEach(ordered::putIfAbsent);
     DumpSettings settings =
         DumpSettings.builder()
+            .setSchema(new KubectlScalars())
             .setDefaultFlowStyle(FlowStyle.BLOCK)
             .setDefaultScalarStyle(ScalarStyle.PLAIN)
             .setMultiLineFlow(false)

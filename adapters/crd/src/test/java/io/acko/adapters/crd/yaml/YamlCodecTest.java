@@ -65,9 +65,28 @@ class YamlCodecTest {
   void writesKindFirstAndMultilineStringsAsBlocks() throws InvalidYamlException {
     String text =
         "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  f: |\n    one {\n"
-            + "    \ttwo \"3\"\n    }\n  n: '3'\n";
+            + "    \ttwo \"3\"\n    }\n  m: '3'\n";
     JsonObject object = YamlCodec.read("f", text).getFirst().object();
     assertThat(YamlCodec.write(object)).isEqualTo(text);
     assertThat(text).contains("\n    \ttwo");
+  }
+
+  /** The expected values are the output of {@code kubectl label --local -o json}. */
+  @Test
+  void readsUnquotedValuesAsKubectlDoes() throws InvalidYamlException {
+    String written =
+        "v: [yes, On, N, oN, True, ~, 0644, -010, 0x1F, 0b11, 1_000, +5, 089, .5, 'yes', 12345e678]";
+    String expected =
+        "v: [true, true, false, 'oN', true, null, 420, -8, 31, 3, 1000, 5, 89, 0.5, !!str yes, '12345e678']";
+
+    assertThat(YamlCodec.read("f", written).getFirst().object())
+        .isEqualTo(YamlCodec.read("f", expected).getFirst().object());
+  }
+
+  @Test
+  void quotesStringsThatKubectlWouldReadAsAnotherType() throws InvalidYamlException {
+    String text = "---\na: 'no'\nb: '0644'\nc: 'True'\nd: 1.5\ne: 4G\n'on': true\n";
+
+    assertThat(YamlCodec.write(YamlCodec.read("f", text).getFirst().object())).isEqualTo(text);
   }
 }

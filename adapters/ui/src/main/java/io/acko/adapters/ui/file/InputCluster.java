@@ -5,6 +5,7 @@ import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
@@ -90,5 +91,15 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
     boolean used =
         value.contains("@") && before.map(DataLossOverride::valueIn).equals(Optional.of(value));
     return used ? List.of() : DataLossOverride.namespacesIn(value);
+  }
+
+  /** Returns whether the manifest asks for a new copy of its template. */
+  public boolean requestsResync() {
+    return templateName().isPresent()
+        && resource
+            .object()
+            .map("metadata")
+            .map("annotations")
+            .has(TemplateResolver.RESYNC, "true");
   }
 }
