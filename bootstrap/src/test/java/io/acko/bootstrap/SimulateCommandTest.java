@@ -112,6 +112,25 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("full")
+  void clustersWithTheSameNameKeepTheirOwnReports() throws IOException {
+    String first =
+        Files.readString(Path.of("samples/memory-3.yaml"))
+            .replace("size: 3", "size: 1")
+            .replace("factor: 2", "factor: 1");
+    String second = first.replace("metadata:", "metadata:\n  namespace: other");
+
+    CliRunner.Result result =
+        new CliRunner()
+            .withStdin(first + "---\n" + second)
+            .run("simulate", "-", "--fill", "0", "--html", folder.resolve("r.html").toString());
+
+    assertThat(result.err()).isEmpty();
+    assertThat(folder.resolve("r-memory-3.1-drain.html")).content().contains("default/memory-3");
+    assertThat(folder.resolve("r-memory-3.2-drain.html")).content().contains("other/memory-3");
+  }
+
+  @Test
   void rejectsAFileThatIsNoManifest() {
     CliRunner.Result result = new CliRunner().withStdin("events: []").run("simulate", "-");
 
@@ -211,6 +230,9 @@ class SimulateCommandTest {
     "samples/memory-3.yaml --seeds 2, --seeds cannot be used with a manifest",
     "samples/restore.yaml, no AerospikeCluster",
     "--seeds 0, --seeds is 0",
+    "--seeds 2 --html r.html, show a single run",
+    "--seeds 2 --verbose, show a single run",
+    "--seeds 2 --from 3 --seed 4, both name the first seed",
     "--from 7, --from requires --seeds",
     "--seeds 5 --from 9223372036854775806, exceed the largest possible seed"
   })

@@ -51,7 +51,7 @@ final class ManifestRunner {
     List<InputCluster> clusters = InputCluster.all(resources, "default", file);
     List<Outcome> outcomes = new ArrayList<>();
     for (InputCluster cluster : clusters) {
-      String prefix = clusters.size() == 1 ? "" : cluster.key().name() + "-";
+      String prefix = reportPrefix(cluster, clusters);
       writer.line(
           cluster.key()
               + fillPercent
@@ -72,6 +72,17 @@ final class ManifestRunner {
     writer.text("", SimulationReport.LIMITS);
     writer.flush();
     return Collections.max(outcomes).exitCode();
+  }
+
+  /** Two clusters with the same name must not overwrite each other's reports. */
+  private static String reportPrefix(InputCluster cluster, List<InputCluster> clusters) {
+    if (clusters.size() == 1) {
+      return "";
+    }
+    String name = cluster.key().name();
+    boolean isUnique =
+        clusters.stream().filter(other -> other.key().name().equals(name)).count() == 1;
+    return name + (isUnique ? "" : "." + (clusters.indexOf(cluster) + 1)) + "-";
   }
 
   /** The scenarios share no state, so they run in parallel. */

@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.ui.file.InputCluster;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Reason;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,10 +74,16 @@ final class ScenarioTrials {
     return FillSearch.highest(scenario.estimatedFill(cluster), tooFull, this::survives);
   }
 
-  /** To save time, a run ends when writes stop. The run at 0 may be reported, so it continues. */
+  /**
+   * To save time, a run ends when writes stop or records are evicted. The run at 0 may be reported,
+   * so it continues.
+   */
   private boolean survives(int fillPercent) {
     Predicate<ClusterStatus> hasFailed =
-        status -> fillPercent > 0 && status.problem(Category.STOP_WRITES).isPresent();
+        status ->
+            fillPercent > 0
+                && (status.problem(Category.STOP_WRITES).isPresent()
+                    || status.problem(Reason.RECORDS_EVICTED).isPresent());
     return run(fillPercent, hasFailed).verdict().passed();
   }
 

@@ -198,6 +198,13 @@ public final class SimulateCommand implements Callable<Integer> {
     if (!given && from.isPresent()) {
       throw new UsageException("--from requires --seeds. Use --seed to run a single seed.");
     }
+    if (from.isPresent() && seed.isPresent()) {
+      throw new UsageException("--from and --seed both name the first seed. Specify only one.");
+    }
+    if (given && (verbose || isGiven("--html"))) {
+      throw new UsageException(
+          "--html and --verbose show a single run. Use --seed instead of --seeds.");
+    }
     if (from.or(() -> seed).orElse(1L) > Long.MAX_VALUE - seeds) {
       throw new UsageException(
           seeds + " seeds would exceed the largest possible seed. Use a lower --from.");

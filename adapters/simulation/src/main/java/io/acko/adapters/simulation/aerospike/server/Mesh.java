@@ -65,9 +65,7 @@ public final class Mesh {
     running.add(server);
     applyRecordBytes(server);
     int records = diskStore.load(server);
-    server
-        .namespaces()
-        .forEach(data -> data.bulk().join(bulkByNamespace.getOrDefault(data.namespace(), bulk)));
+    server.namespaces().forEach(data -> data.bulk().join(bulk(data.namespace())));
     boolean loadsBulk = server.namespaces().stream().anyMatch(data -> data.bulk().records() > 0);
     Duration coldStart = loadsBulk ? bulk.profile().coldStart() : Duration.ZERO;
     notifyListeners(listener -> listener.started(server));
@@ -389,6 +387,21 @@ public final class Mesh {
 
   public BulkRecords bulk() {
     return bulk;
+  }
+
+  BulkRecords bulk(String namespace) {
+    return bulkByNamespace.getOrDefault(namespace, bulk);
+  }
+
+  /**
+   * Lets each server at an eviction threshold begin to evict, without waiting for its next cycle.
+   */
+  public void startDueEvictions() {
+    for (Server server : running) {
+      server
+          .namespaces()
+          .forEach(data -> new NamespaceSupervisor(this, server, data).startDueEviction());
+    }
   }
 
   private void applyRecordBytes(Server server) {

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.aerospike.server;
 
+import io.acko.adapters.simulation.aerospike.data.BulkRecords;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.data.Placement;
@@ -57,16 +58,31 @@ final class NamespaceSupervisor {
     PartitionTable table = data.partitionTable();
     if (table != null && setting("nsup-period") > 0) {
       data.expire(mesh.time().now());
-      List<NodeNamespace> members =
-          table.members().stream().filter(member -> member.node().isRunning()).toList();
-      if (hasReached("storage-engine.evict-used-pct", StorageUsage::usedShare, members)
-          || hasReached("evict-indexes-memory-pct", StorageUsage::indexesPercent, members)) {
+      if (isAtThreshold(table)) {
         evict();
       } else {
         data.countNonExpirable();
       }
     }
     schedule();
+  }
+
+  /** Evicts now if the next cycle would be the first to evict bulk records. */
+  void startDueEviction() {
+    PartitionTable table = data.partitionTable();
+    if (table == null || setting("nsup-period") == 0 || mesh.bulk(data.namespace()).evicted() > 0) {
+      return;
+    }
+    if (isAtThreshold(table)) {
+      evict();
+    }
+  }
+
+  private boolean isAtThreshold(PartitionTable table) {
+    List<NodeNamespace> members =
+        table.members().stream().filter(member -> member.node().isRunning()).toList();
+    return hasReached("storage-engine.evict-used-pct", StorageUsage::usedShare, members)
+        || hasReached("evict-indexes-memory-pct", StorageUsage::indexesPercent, members);
   }
 
   /**
@@ -98,14 +114,15 @@ final class NamespaceSupervisor {
 
   /** A cycle that finds nothing to evict leaves the statistics as they are (server 8.1.2). */
   private void evict() {
+    BulkRecords bulk = mesh.bulk(data.namespace());
     List<Long> times = data.expirationTimes();
-    if (times.isEmpty() && !mesh.bulk().hasTtls()) {
+    if (times.isEmpty() && !bulk.hasTtls()) {
       return;
     }
     long thousandths = setting("evict-tenths-pct");
     long last =
-        mesh.bulk().hasTtls()
-            ? mesh.bulk().cutoffFor(thousandths)
+        bulk.hasTtls()
+            ? bulk.cutoffFor(thousandths)
             : times.get(Math.clamp(times.size() * thousandths / 1_000, 0, times.size() - 1));
     mesh.setMetadata(server, Module.EVICT, data.namespace(), Optional.of(Long.toString(last)));
     mesh.notifyListeners(listener -> listener.evicted(server));

@@ -38,6 +38,8 @@ public final class ScriptRunner {
   /** Long enough for the idle operator to see the fill. */
   private static final Duration USAGE_OBSERVED = Duration.ofMinutes(2);
 
+  private static final Duration EVICTION_CHECK = Duration.ofSeconds(5);
+
   private final Script script;
   private final Predicate<ClusterStatus> endsEarly;
   private final SimulationEnvironment env;
@@ -95,6 +97,7 @@ public final class ScriptRunner {
     }
     if (script.fillPercent() > 0) {
       BulkFill.to(env, script.fillPercent());
+      keepStartingEvictions();
       engine.run(USAGE_OBSERVED);
     }
     // Messages give times in whole seconds, which match the timeline only if it starts on one.
@@ -110,6 +113,15 @@ public final class ScriptRunner {
     checkRecords();
     violations.all().forEach(found -> problem(found.message()));
     return recorder.finish(title, problems);
+  }
+
+  /**
+   * A real server's cycle can fall at any moment of an event. A run must not pass only because it
+   * is shorter than {@code nsup-period}.
+   */
+  private void keepStartingEvictions() {
+    env.aerospike().mesh().startDueEvictions();
+    engine.after(EVICTION_CHECK, this::keepStartingEvictions);
   }
 
   private void create() {
