@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Reconciles every combination of three pods: current or outdated; ready, unready or unreachable.
  */
-@Tag("full")
+@Tag("nightly")
 class ReconcilerPropertiesTest {
   private static final String SET_FD_MAX = "set-config:context=service;proto-fd-max=";
   private static final String OLD = "15000";

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an operation with every combination of lost status writes. */
-@Tag("full")
+@Tag("nightly")
 class InterruptedOperationTest {
   private static final int RECONCILES = 7;
 

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Injects a fault at every write of a backup, a restore and a retention. */
-@Tag("full")
 class BackupFaultsTest {
 
   private static final UnaryOperator<JobRepository> NO_BUG = UnaryOperator.identity();
@@ -57,23 +56,27 @@ class BackupFaultsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("nightly")
   void backupSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.BACKUP, fault, NO_BUG)).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
+  @Tag("nightly")
   void restoreSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.RESTORE, fault, NO_BUG)).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"DELETE_JOB", "KILL_OPERATOR", "LOSE_RESPONSE"})
+  @Tag("nightly")
   void scheduleSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.RETENTION, fault, NO_BUG)).isEmpty();
   }
 
   @Test
+  @Tag("full")
   void detectsAJobThatSkipsTheClusterCheck() {
     UnaryOperator<JobRepository> bug =
         new JobBug(BackupFaultsTest::withoutClusterCheck, UnaryOperator.identity());
@@ -83,6 +86,7 @@ class BackupFaultsTest {
   }
 
   @Test
+  @Tag("full")
   void randomSeedsCatchARetentionThatToleratesEveryDrop() {
     InjectedBug bug =
         new InjectedBug() {
@@ -108,6 +112,7 @@ class BackupFaultsTest {
   }
 
   @Test
+  @Tag("full")
   void detectsAnOperatorThatOverlooksThePodOfADeletedJob() {
     UnaryOperator<JobRepository> bug =
         new JobBug(
@@ -118,6 +123,7 @@ class BackupFaultsTest {
   }
 
   @Test
+  @Tag("full")
   void restoreDoesNotBelieveAJobThatOverstatesItsCount() {
     WhiteBoxCluster cluster = BackupFixture.newCluster();
     JobBug bug = new JobBug(UnaryOperator.identity(), BackupFaultsTest::overstated);

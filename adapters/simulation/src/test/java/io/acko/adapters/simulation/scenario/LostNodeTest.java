@@ -27,9 +27,9 @@ class LostNodeTest {
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(7);
   private final SimulationEnvironment env = cluster.env();
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("nightly")
   void replacesThePodWhateverWriteTheOperatorCrashesAt(boolean localPvcs) {
     int writes = replace(localPvcs, 0, CrashPoint.NOT_NOW);
 
