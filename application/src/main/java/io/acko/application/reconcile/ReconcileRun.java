@@ -3,10 +3,7 @@ package io.acko.application.reconcile;
 import io.acko.application.port.kubernetes.LiveVersionReader.Failed;
 import io.acko.application.port.kubernetes.LiveVersionReader.Read;
 import io.acko.application.port.runtime.ReconcileListener.ReconcileReport;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.CallTime;
-import io.acko.application.port.runtime.ReconcileListener.ReconcileReport.StepRun;
 import io.acko.application.port.runtime.TimeSource;
-import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.manifest.PdbManifest;
@@ -18,14 +15,12 @@ import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.plan.ClusterEvent;
-import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.PdbClosing;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.Requeue;
-import io.acko.domain.plan.Retry;
 import io.acko.domain.plan.RetrySchedule;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteRetries;
@@ -36,9 +31,7 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
-import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,43 +43,44 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * One reconcile of one cluster: observe, plan, verify the plan, execute it, and report.
+ * One reconcile of one cluster. {@link #run} shows its five stages:
  *
- * <p>All I/O goes through one function, so the simulator can inject a fault between any two
+ * <ol>
+ *   <li><b>Observe</b> reads the Kubernetes objects from the caches, and queries the Aerospike
+ *       nodes.
+ *   <li><b>Plan</b> lets the circuit breaker and the policies decide what to write.
+ *   <li><b>Verify</b> confirms that the caches are up to date, if the plan cannot be undone.
+ *   <li><b>Execute</b> sends the writes.
+ *   <li><b>Report</b> passes their outcomes to the breaker, and records the events and the status.
+ * </ol>
+ *
+ * <p>Each of the first three stages can end the reconcile early, for example because a cache is
+ * outdated. All I/O goes through one function, so the simulator can inject a fault between any two
  * requests.
  */
 public final class ReconcileRun {
+  /** A cluster whose state was read between {@code requested} and {@code answered}. */
+  private record Observation(ObservedCluster cluster, Instant requested, Instant answered) {}
+
+  /** A plan with the outcomes of its steps, in the order in which they ran. */
+  private record Execution(ReconcileDecision decision, List<StepOutcome> outcomes) {}
+
   private final ClusterKey key;
   private final ReconcilePlanner planner;
-  private final Function<IoRequest, IoResponse> io;
-  private final TimeSource time;
+  private final ReconcileRequests requests;
+  private final StatusCommit status;
   private final Instant started;
 
-  /** The time of the last response. */
-  private Instant now;
-
   // Passed on to the next reconcile.
-  private StaleCacheGuard guard;
-  private Optional<ClusterResource> backingOff;
-  private final List<ForceRetryAnnotation> usedTokens;
   private ComputationCache cache;
   private WriteRetries retries;
-  private Optional<UnsavedTrial> unsavedTrial;
   private Optional<FirstKeyReading> firstKeyReading;
   private ServiceState service;
 
-  /** The status in the cache, without the result of an unsaved trial. */
-  private ClusterStatus storedStatus = ClusterStatus.NONE;
-
-  /** The steps that failed verification. They get this outcome without being sent. */
+  /** The steps that failed a dry run or the verification. They fail without being sent. */
   private final Map<WriteStep, Failure> rejected = new HashMap<>();
 
-  /** The version of the cluster resource, if this run has changed it. */
-  private Optional<ResourceVersion> writtenVersion = Optional.empty();
-
   // Collected for the report.
-  private final List<CallTime> calls = new ArrayList<>();
-  private final List<StepRun> steps = new ArrayList<>();
   private Optional<ReconcileDecision> planned = Optional.empty();
   private Optional<ReconcileResult> completed = Optional.empty();
   private Optional<StepOutcome> statusOutcome = Optional.empty();
@@ -100,16 +94,11 @@ public final class ReconcileRun {
       TimeSource time) {
     this.key = key;
     this.planner = planner;
-    this.io = io;
-    this.time = time;
-    this.started = time.now();
-    this.now = started;
-    this.guard = memory.guard();
-    this.backingOff = memory.resource();
-    this.usedTokens = new ArrayList<>(memory.usedTokens());
+    this.requests = new ReconcileRequests(io, time, memory.guard());
+    this.status = new StatusCommit(key, requests, memory);
+    this.started = requests.now();
     this.cache = memory.cache();
     this.retries = memory.retries();
-    this.unsavedTrial = memory.unsavedTrial();
     this.firstKeyReading = memory.firstKeyReading();
     this.service = memory.service();
   }
@@ -120,84 +109,91 @@ public final class ReconcileRun {
    */
   public ReconcileRunResult run() {
     try {
-      return switch (call(new IoRequest.Observe(), IoResponse.Observed.class).result()) {
-        case ReadResult.NotFound<ObservedCluster> _ ->
-            finish(Requeue.ON_CHANGE, "the cluster was deleted");
-        case ReadResult.Unknown(String why) -> finish(after(ReconcileTimeouts.CACHE_LAG), why);
-        case ReadResult.Found(ObservedCluster cached) -> observe(withMemory(cached));
-      };
+      return observe()
+          .then(this::plan)
+          .then(this::verify)
+          .then(this::execute)
+          .endWith(this::report);
     } catch (RuntimeException | StackOverflowError | LinkageError error) {
-      now = time.now();
+      requests.updateTime();
       StepOutcome.Failed bug = InternalFailureMapper.of(error.toString());
-      backOff(bug, RetrySchedule.SLOW);
-      return finish(Requeue.at(retries.status().dueAt()), bug.failure().message());
+      status.backOff(bug, RetrySchedule.SLOW);
+      return finish(Requeue.at(status.nextAttempt().dueAt()), bug.failure().message());
     }
   }
 
-  /** Adds what earlier reconciles could not store, and forgets what no longer applies. */
-  private ObservedCluster withMemory(ObservedCluster cached) {
-    usedTokens.removeIf(
-        token -> !token.value().equals(cached.resource().annotations().get(token.annotation())));
-    ClusterResource stored = withoutUsedTokens(cached.resource());
-    storedStatus = stored.status();
-    unsavedTrial = unsavedTrial.filter(trial -> trial.stored().equals(storedStatus.breaker()));
-    if (!retries.status().isWaiting(now)
-        || backingOff.filter(before -> !wasEdited(before, stored)).isEmpty()) {
-      retries = retries.withStatus(retries.status().withoutDelay());
-    }
-    return cached.withResource(unsavedTrial.map(trial -> trial.applyTo(stored)).orElse(stored));
+  // Stage 1: observe.
+
+  private Progress<Observation> observe() {
+    return readCaches().then(this::requireOwnWrites).then(this::readNodes);
   }
 
-  /** The resource version cannot show this, because a throttled write may have been applied. */
-  private static boolean wasEdited(ClusterResource before, ClusterResource current) {
-    return !current.uid().equals(before.uid())
-        || current.generation() != before.generation()
-        || !current.annotations().equals(before.annotations())
-        || current.deleting() != before.deleting();
+  private Progress<ObservedCluster> readCaches() {
+    return switch (requests.call(new IoRequest.Observe(), IoResponse.Observed.class).result()) {
+      case ReadResult.NotFound<ObservedCluster> _ ->
+          end(Requeue.ON_CHANGE, "the cluster was deleted");
+      case ReadResult.Unknown(String why) -> end(after(ReconcileTimeouts.CACHE_LAG), why);
+      case ReadResult.Found(ObservedCluster cached) ->
+          new Progress.Continued<>(status.withMemory(cached));
+    };
   }
 
-  private ReconcileRunResult observe(ObservedCluster cached) {
-    guard = guard.afterObserving(cached);
-    Optional<ObjectRef> unseen = guard.unseenWrite(cached);
+  private Progress<ObservedCluster> requireOwnWrites(ObservedCluster cached) {
+    Optional<ObjectRef> unseen = requests.unseenWrite(cached);
     if (unseen.isPresent()) {
-      return finish(
+      return end(
           after(ReconcileTimeouts.CACHE_LAG),
           "the cache does not show the last write of " + unseen.get());
     }
+    return new Progress.Continued<>(cached);
+  }
+
+  private Progress<Observation> readNodes(ObservedCluster cached) {
     List<AerospikeEndpoint> nodes = planner.nodesToQuery(cached);
     if (nodes.isEmpty()) {
       // The caches were read at some point since the start.
-      return plan(withService(cached), started, now);
+      return new Progress.Continued<>(
+          new Observation(withService(cached), started, requests.now()));
     }
-    Instant requested = now;
+    Instant requested = requests.now();
     IoRequest readNodes = new IoRequest.ReadNodes(nodes, ReconcileTimeouts.NODE_REQUEST);
-    ObservedCluster cluster = cached.withNodes(call(readNodes, IoResponse.NodesRead.class).nodes());
-    Instant answered = now;
+    ObservedCluster cluster =
+        cached.withNodes(requests.call(readNodes, IoResponse.NodesRead.class).nodes());
+    Instant answered = requests.now();
     firstKeyReading = FirstKeyReading.after(firstKeyReading, cluster, answered);
     cluster = withService(cluster.withFirstKeyReading(firstKeyReading));
     Optional<GetConfigQuery> query = planner.runtimeConfigQuery(cluster, answered);
     if (query.isPresent()) {
       IoRequest readConfig = new IoRequest.ReadConfig(query.get(), ReconcileTimeouts.NODE_REQUEST);
-      cluster = cluster.withSettings(call(readConfig, IoResponse.ConfigRead.class).settings());
+      cluster =
+          cluster.withSettings(requests.call(readConfig, IoResponse.ConfigRead.class).settings());
     }
-    return plan(cluster, requested, answered);
+    return new Progress.Continued<>(new Observation(cluster, requested, answered));
   }
 
   private ObservedCluster withService(ObservedCluster observed) {
-    ObservedCluster cluster = observed.withServiceSince(service, now);
+    ObservedCluster cluster = observed.withServiceSince(service, requests.now());
     service = cluster.aerospike().service();
     return cluster;
   }
 
-  /** The nodes' state was read between {@code requested} and {@code answered}. */
-  private ReconcileRunResult plan(ObservedCluster cluster, Instant requested, Instant answered) {
+  // Stage 2: plan.
+
+  /**
+   * Plans the writes. A plan can raise a question that only the API server can answer, such as
+   * whether it would admit the replacement of a pod. The plan is then made again with the answer.
+   */
+  private Progress<ReconcileDecision> plan(Observation observation) {
+    ObservedCluster cluster = observation.cluster();
+    Instant requested = observation.requested();
+    Instant answered = observation.answered();
     cache = cache.next();
-    ReconcileDecision decision = planner.plan(cluster, answered, cache, retries);
+    ReconcileDecision decision = planner.plan(cluster, answered, cache, currentRetries());
     planned = Optional.of(decision);
     retries = decision.retries();
     if (retries.awaitsStatus()) {
       runProtectiveSteps(decision);
-      return awaitStatus("waiting for a Retry-After or a backoff");
+      return new Progress.Ended<>(awaitStatus("waiting for a Retry-After or a backoff"));
     }
     if (StaleCacheGuard.isTooSlow(Duration.between(requested, answered), decision)) {
       return discard(decision, "the Aerospike nodes responded too slowly");
@@ -206,15 +202,15 @@ public final class ReconcileRun {
     if (successors.isPresent()) {
       // The answer can take seconds, so the Aerospike nodes are read again afterwards.
       IoRequest check = new IoRequest.CheckSuccessors(successors.get());
-      return observe(
-          cluster.withSuccessors(call(check, IoResponse.SuccessorsChecked.class).facts()));
+      var facts = requests.call(check, IoResponse.SuccessorsChecked.class).facts();
+      return readNodes(cluster.withSuccessors(facts)).then(this::plan);
     }
     List<IoResponse.Rejection> rejections = dryRun(decision);
     Map<String, Failure> refused = DryRun.preflightRejections(rejections);
     if (!cluster.preflight().rejections().keySet().containsAll(refused.keySet())) {
-      return plan(cluster.withPreflightRejections(refused), requested, answered);
+      return plan(new Observation(cluster.withPreflightRejections(refused), requested, answered));
     }
-    return verify(withPdbClosing(withoutRejected(decision, rejections)));
+    return new Progress.Continued<>(withPdbClosing(withoutRejected(decision, rejections)));
   }
 
   private List<IoResponse.Rejection> dryRun(ReconcileDecision decision) {
@@ -222,7 +218,7 @@ public final class ReconcileRun {
     IoRequest request = new IoRequest.DryRunApply(resource(decision), objects);
     return objects.isEmpty()
         ? List.of()
-        : call(request, IoResponse.DryRunCompleted.class).rejections();
+        : requests.call(request, IoResponse.DryRunCompleted.class).rejections();
   }
 
   private ReconcileDecision withPdbClosing(ReconcileDecision decision) {
@@ -232,7 +228,7 @@ public final class ReconcileRun {
     }
     IoRequest request = new IoRequest.DryRunApply(resource(decision), List.of(closed.get()));
     Optional<Failure> failure =
-        call(request, IoResponse.DryRunCompleted.class).rejections().stream()
+        requests.call(request, IoResponse.DryRunCompleted.class).rejections().stream()
             .map(IoResponse.Rejection::failure)
             .findFirst();
     return decision.withPdbClosing(PdbClosing.ofDryRun(failure));
@@ -253,17 +249,21 @@ public final class ReconcileRun {
     return decision;
   }
 
+  // Stage 3: verify.
+
   /** Before anything irreversible, confirms the caches by an uncached read (ADR 0036). */
-  private ReconcileRunResult verify(ReconcileDecision decision) {
+  private Progress<ReconcileDecision> verify(ReconcileDecision decision) {
     List<WriteStep> remaining =
         decision.plan().steps().stream().filter(step -> !rejected.containsKey(step)).toList();
-    if (!guard.requiresLiveRead(decision.observed(), remaining)
+    if (!requests.guard().requiresLiveRead(decision.observed(), remaining)
         && !decision.hasIrreversibleState()) {
-      return execute(decision);
+      return new Progress.Continued<>(decision);
     }
     ObservedResourceVersions cached = ObservedResourceVersions.of(decision.observed());
     StepOutcome confirmation = new StepOutcome.Unchanged();
-    switch (call(new IoRequest.VerifyVersions(cached), IoResponse.VersionsRead.class).result()) {
+    switch (requests
+        .call(new IoRequest.VerifyVersions(cached), IoResponse.VersionsRead.class)
+        .result()) {
       case Failed(Failure failure) when decision.hasIrreversibleState() ->
           confirmation = new StepOutcome.Failed(failure);
       case Failed(Failure failure) ->
@@ -275,19 +275,21 @@ public final class ReconcileRun {
         if (outdated.isPresent()) {
           return discard(decision, "the cached " + outdated.get() + " is outdated");
         }
-        if (guard.requiresStatusConfirmation(decision.observed())) {
-          confirmation = writeStatus(resource(decision), storedStatus);
+        if (requests.guard().requiresStatusConfirmation(decision.observed())) {
+          confirmation = status.confirm(resource(decision));
         }
       }
     }
     if (!confirmation.succeeded()) {
       runProtectiveSteps(decision);
-      return statusNotWritten(resource(decision), confirmation);
+      return new Progress.Ended<>(retryStatus(resource(decision), confirmation));
     }
-    return execute(decision);
+    return new Progress.Continued<>(decision);
   }
 
-  private ReconcileRunResult execute(ReconcileDecision decision) {
+  // Stage 4: execute.
+
+  private Progress<Execution> execute(ReconcileDecision decision) {
     List<StepOutcome> outcomes = new ArrayList<>();
     Optional<WriteStep> next = decision.plan().next(outcomes);
     while (next.isPresent()) {
@@ -295,62 +297,40 @@ public final class ReconcileRun {
       Failure rejection = rejected.get(step);
       outcomes.add(
           rejection == null
-              ? Preflight.withAdvice(step, runStep(resource(decision), step))
+              ? Preflight.withAdvice(step, requests.runStep(resource(decision), step))
               : step.effectiveOutcome(new StepOutcome.Failed(rejection)));
       next = decision.plan().next(outcomes);
     }
-    return report(resource(decision), planner.complete(decision, outcomes, now, cache));
+    return new Progress.Continued<>(new Execution(decision, outcomes));
   }
 
+  // Stage 5: report.
+
   /** Records the events, writes the status, and only then removes the force annotations. */
-  private ReconcileRunResult report(ClusterResource resource, ReconcileResult result) {
+  private ReconcileRunResult report(Execution execution) {
+    ClusterResource resource = resource(execution.decision());
+    ReconcileResult result =
+        planner.complete(execution.decision(), execution.outcomes(), requests.now(), cache);
     completed = Optional.of(result);
     retries = retries.withWrites(result.retries().all());
     for (ClusterEvent event : result.events()) {
-      call(new IoRequest.RecordEvent(resource, event), IoResponse.EventRecorded.class);
+      requests.call(new IoRequest.RecordEvent(resource, event), IoResponse.EventRecorded.class);
     }
-    if (result.status().filter(status -> !status.equals(storedStatus)).isPresent()) {
-      statusOutcome = Optional.of(writeStatus(resource, result.status().get()));
-      if (!statusOutcome.get().succeeded()) {
-        rememberTrial(resource, result.status().get());
-        return statusNotWritten(resource, statusOutcome.get());
-      }
+    statusOutcome = status.commit(resource, result);
+    if (statusOutcome.isPresent() && !statusOutcome.get().succeeded()) {
+      return retryStatus(resource, statusOutcome.get());
     }
     ReconcileReport summary = summary("");
-    usedTokens.addAll(result.usedTokens());
-    List.copyOf(usedTokens).forEach(token -> removeToken(resource, token));
-    Requeue removal =
-        usedTokens.isEmpty() ? Requeue.ON_CHANGE : after(ReconcileTimeouts.ANNOTATION_RETRY);
+    Requeue removal = status.removeTokens(resource, result.usedTokens());
     return new ReconcileRunResult(result.requeue().or(removal), summary, memory());
-  }
-
-  /** Remembers a token that cannot be removed, or it would force a retry in every reconcile. */
-  private void removeToken(ClusterResource resource, ForceRetryAnnotation token) {
-    MetadataPatch removal = new MetadataPatch.RemoveAnnotation(token.annotation(), token.value());
-    StepOutcome outcome = runStep(resource, WriteStep.PatchMetadata.of(resource, removal));
-    if (!(outcome instanceof StepOutcome.Failed)) {
-      usedTokens.remove(token);
-    } else if (outcome.retryAfter().isPresent()) {
-      backingOff = Optional.of(withoutUsedTokens(resource));
-      backOff(outcome, RetrySchedule.STATUS);
-    }
-  }
-
-  private void rememberTrial(ClusterResource resource, ClusterStatus unsaved) {
-    Optional<UnsavedTrial> trial =
-        UnsavedTrial.of(resource.generation(), storedStatus.breaker(), unsaved.breaker());
-    if (trial.isPresent()) {
-      unsavedTrial = trial;
-      usedTokens.addAll(completed.orElseThrow().usedTokens());
-    }
   }
 
   // Reconciles that end without a status.
 
   /** Ends a reconcile whose input was outdated. Closing the PDB is safe with any input. */
-  private ReconcileRunResult discard(ReconcileDecision decision, String why) {
+  private Progress<ReconcileDecision> discard(ReconcileDecision decision, String why) {
     runUnreported(decision, step -> closesPdb(step.step()));
-    return finish(after(ReconcileTimeouts.OUTDATED_PLAN), why);
+    return end(after(ReconcileTimeouts.OUTDATED_PLAN), why);
   }
 
   /** Closes the PDB and lets pods start in a reconcile that cannot write the status. */
@@ -365,16 +345,16 @@ public final class ReconcileRun {
   /** Runs steps whose outcomes the breaker does not see, so only their own backoff limits them. */
   private void runUnreported(ReconcileDecision decision, Predicate<PlannedStep> selected) {
     for (PlannedStep step : decision.plan().planned()) {
-      if (selected.test(step) && !retries.delays(step.step(), now)) {
-        StepOutcome outcome = runStep(resource(decision), step.step());
-        retries = retries.after(new ReconcilePlan.Attempt(step, outcome), now);
+      if (selected.test(step) && !retries.delays(step.step(), requests.now())) {
+        StepOutcome outcome = requests.runStep(resource(decision), step.step());
+        retries = retries.after(new ReconcilePlan.Attempt(step, outcome), requests.now());
       }
     }
   }
 
   private boolean protectsUnverified(ReconcileDecision decision, PlannedStep step) {
     return step.role() == PlannedStep.Role.PROTECTIVE
-        && !guard.requiresLiveRead(decision.observed(), List.of(step.step()));
+        && !requests.guard().requiresLiveRead(decision.observed(), List.of(step.step()));
   }
 
   private static boolean closesPdb(WriteStep step) {
@@ -383,79 +363,34 @@ public final class ReconcileRun {
         && PdbManifest.blocksEvictions(apply.manifest());
   }
 
-  /** The status records a fence, and the stable observation that allows evictions. */
+  /**
+   * Returns whether a step is safe only together with a status write. Opening the PDB needs the
+   * stable state that the status records. A fence, which makes a delayed deletion of a pod fail, is
+   * recorded there too (ADR 0047).
+   */
   private static boolean needsStatus(WriteStep step) {
     return step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
         ? !(step instanceof WriteStep.Apply apply && PdbManifest.blocksEvictions(apply.manifest()))
         : step instanceof WriteStep.Annotate annotate && annotate.isFence();
   }
 
-  private ReconcileRunResult statusNotWritten(ClusterResource resource, StepOutcome outcome) {
-    boolean failed = outcome instanceof StepOutcome.Failed;
-    // Conflicts back off only while the cache keeps the version that caused them.
-    if (!failed
-        && backingOff.filter(before -> before.version().equals(resource.version())).isEmpty()) {
-      retries = retries.withStatus(Retry.NONE);
-    }
-    backingOff = Optional.of(withoutUsedTokens(resource));
-    backOff(outcome, RetrySchedule.STATUS);
-    // No trial runs during this delay, so it must not exceed theirs.
-    retries = retries.withStatus(retries.status().withDelayOfAtMost(planner.maxBackoff(resource)));
+  private ReconcileRunResult retryStatus(ClusterResource resource, StepOutcome outcome) {
+    status.notWritten(resource, outcome, planner.maxBackoff(resource));
     return awaitStatus(
-        failed ? "the status could not be written" : "the status write had a conflict");
-  }
-
-  private void backOff(StepOutcome outcome, RetrySchedule onFailure) {
-    // Even a conflict is uncertain: a client that resends an applied write receives one.
-    guard = guard.withStatusUncertain(true);
-    retries = retries.withStatus(retries.status().next(outcome, onFailure, key.toString(), now));
+        outcome instanceof StepOutcome.Failed
+            ? "the status could not be written"
+            : "the status write had a conflict");
   }
 
   /** Keeps polling the pods during the wait, because no watch event reports a migration. */
   private ReconcileRunResult awaitStatus(String why) {
-    Requeue due = Requeue.at(retries.status().dueAt());
+    Requeue due = Requeue.at(status.nextAttempt().dueAt());
     boolean hasPods = planned.filter(decision -> !decision.observed().pods().isEmpty()).isPresent();
     return finish(hasPods ? due.or(after(ReconcileTimeouts.PROTECTION_POLL)) : due, why);
   }
 
-  // Requests.
-
-  private StepOutcome runStep(ClusterResource owner, WriteStep step) {
-    StepOutcome outcome =
-        step.effectiveOutcome(call(IoRequest.of(owner, step), IoResponse.Executed.class).outcome());
-    steps.add(new StepRun(step, outcome));
-    if (outcome instanceof StepOutcome.Done(ResourceVersion version)) {
-      guard = guard.afterWrite(step.target(), version);
-      if (step instanceof WriteStep.PatchMetadata) {
-        writtenVersion = Optional.of(version);
-      }
-    }
-    return outcome;
-  }
-
-  /** Writes the status on the condition that the resource is unchanged. */
-  private StepOutcome writeStatus(ClusterResource resource, ClusterStatus status) {
-    IoRequest update =
-        new IoRequest.UpdateStatus(resource, writtenVersion.orElse(resource.version()), status);
-    StepOutcome outcome = call(update, IoResponse.Executed.class).outcome();
-    if (outcome instanceof StepOutcome.Done(ResourceVersion version)) {
-      guard = guard.afterWrite(resource.names().self(), version);
-      writtenVersion = Optional.of(version);
-    }
-    if (outcome.succeeded()) {
-      guard = guard.withStatusUncertain(false);
-      retries = retries.withStatus(Retry.NONE);
-      backingOff = Optional.empty();
-    }
-    return outcome;
-  }
-
-  private <R extends IoResponse> R call(IoRequest request, Class<R> responseType) {
-    IoResponse response = io.apply(request);
-    Instant sent = now;
-    now = time.now();
-    calls.add(new CallTime(request.callType(), sent, now));
-    return responseType.cast(response);
+  private <T> Progress<T> end(Requeue requeue, String why) {
+    return new Progress.Ended<>(finish(requeue, why));
   }
 
   private ReconcileRunResult finish(Requeue requeue, String earlyEndReason) {
@@ -464,31 +399,34 @@ public final class ReconcileRun {
 
   private ReconcileMemory memory() {
     return new ReconcileMemory(
-        guard, backingOff, usedTokens, cache, retries, unsavedTrial, firstKeyReading, service);
+        requests.guard(),
+        status.backingOff(),
+        status.usedTokens(),
+        cache,
+        currentRetries(),
+        status.unsavedTrial(),
+        firstKeyReading,
+        service);
   }
 
   private ReconcileReport summary(String earlyEndReason) {
     return new ReconcileReport(
         key,
         planned,
-        steps,
+        requests.steps(),
         completed,
         statusOutcome,
         earlyEndReason,
-        Duration.between(started, now),
-        calls);
+        Duration.between(started, requests.now()),
+        requests.calls());
   }
 
   private Requeue after(Duration delay) {
-    return Requeue.at(now.plus(delay));
+    return Requeue.at(requests.now().plus(delay));
   }
 
-  private ClusterResource withoutUsedTokens(ClusterResource resource) {
-    ClusterResource result = resource;
-    for (ForceRetryAnnotation token : usedTokens) {
-      result = result.withoutAnnotation(token.annotation());
-    }
-    return result;
+  private WriteRetries currentRetries() {
+    return retries.withStatus(status.nextAttempt());
   }
 
   private static ClusterResource resource(ReconcileDecision decision) {

@@ -38,7 +38,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Use case: reconciles one cluster by performing the requests of a {@link ReconcileRun}. */
+/**
+ * Use case: reconciles one cluster, which brings it one step closer to its spec.
+ *
+ * <p>{@link ReconcileRun#run} has the sequence of a reconcile, and decides which request comes
+ * next. This class sends each request to the port that can answer it. It sends no write unless this
+ * replica of the operator is the leader.
+ */
 @Provisional(only = {"new", "run"})
 public final class ReconcileCluster {
 
