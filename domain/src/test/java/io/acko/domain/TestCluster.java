@@ -462,7 +462,7 @@ public final class TestCluster {
     return List.copyOf(pods.keySet());
   }
 
-  /** Gives all pods the migration agent. Otherwise they are like those of an older operator. */
+  /** Gives all pods the migration agent. Otherwise they are like those of ACKO. */
   public TestCluster withAgents() {
     pods.values().forEach(Pod::withAgent);
     return this;

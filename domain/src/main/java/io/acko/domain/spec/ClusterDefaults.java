@@ -5,13 +5,17 @@ package io.acko.domain.spec;
  * clusters, so that upgrading the operator changes nothing that runs (ADR 0089).
  *
  * @param clusterName the Aerospike {@code cluster-name} if the spec sets none (ADR 0072)
- * @param version 0 for the defaults of ACKO; each later version adds some
+ * @param version 0 for the defaults of ACKO, 1 for those of this operator. A higher version comes
+ *     from a later release, and includes the defaults of version 1.
  */
 public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = "acko.io/defaults-version";
 
-  private static final int LATEST = 6;
+  /** The defaults of the first release. */
+  private static final int FIRST = 1;
+
+  private static final int LATEST = FIRST;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -20,7 +24,7 @@ public record ClusterDefaults(String clusterName, int version) {
 
   /** Returns whether {@code conflict-resolution-policy} defaults to {@code last-update-time}. */
   public boolean resolvesConflictsByTime() {
-    return version >= 1;
+    return version >= FIRST;
   }
 
   /**
@@ -28,31 +32,31 @@ public record ClusterDefaults(String clusterName, int version) {
    * host.
    */
   public boolean protectsPods() {
-    return version >= 2;
+    return version >= FIRST;
   }
 
   /** Returns whether the network policy admits only clients of the same Kubernetes namespace. */
   public boolean restrictsClients() {
-    return version >= 3;
+    return version >= FIRST;
   }
 
   /** Returns whether {@code nsup-period} has a default, so that records can have a TTL. */
   public boolean expiresRecords() {
-    return version >= 4;
+    return version >= FIRST;
   }
 
   /** Returns whether the servers get an admin port if the spec configures none. */
   public boolean opensAdminPort() {
-    return version >= 4;
+    return version >= FIRST;
   }
 
   /** Returns the exporter image if the spec sets none. */
   public String exporterImage() {
-    return version >= 5 ? MonitoringSettings.IMAGE : MonitoringSettings.ACKO_IMAGE;
+    return version >= FIRST ? MonitoringSettings.IMAGE : MonitoringSettings.ACKO_IMAGE;
   }
 
   /** Returns whether the cluster stops serving while some stored records have no running copy. */
   public boolean protectsStoredRecords() {
-    return version >= 6;
+    return version >= FIRST;
   }
 }

@@ -14,13 +14,13 @@ class AdminPortTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "4 | {image: 'aerospike:ce-8.1.0.0'} | 3008",
-        "4 | {image: 'aerospike:ce-8.0.0.9'} | 0",
-        "3 | {} | 0",
-        "3 | {aerospikeConfig: {network: {admin: {port: 3003}}}} | 3003",
-        "4 | {podSpec: {hostNetwork: true}} | 0",
-        "4 | {aerospikeConfig: {network: {fabric: {port: 3008}}}, monitoring: {port: 3009}} | 3010",
-        "4 | {podSpec: {sidecars: [{name: a, ports: [{containerPort: 3008}]}]}} | 3009"
+        "1 | {image: 'aerospike:ce-8.1.0.0'} | 3008",
+        "1 | {image: 'aerospike:ce-8.0.0.9'} | 0",
+        "0 | {} | 0",
+        "0 | {aerospikeConfig: {network: {admin: {port: 3003}}}} | 3003",
+        "1 | {podSpec: {hostNetwork: true}} | 0",
+        "1 | {aerospikeConfig: {network: {fabric: {port: 3008}}}, monitoring: {port: 3009}} | 3010",
+        "1 | {podSpec: {sidecars: [{name: a, ports: [{containerPort: 3008}]}]}} | 3009"
       })
   void choosesAFreePortWhereThatIsSafe(int defaults, String written, int expected) {
     ClusterSpec spec = ClusterSpec.read(Doc.of(written));

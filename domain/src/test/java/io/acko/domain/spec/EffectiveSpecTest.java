@@ -26,7 +26,7 @@ class EffectiveSpecTest {
 
   /** Another image for any of these versions would restart pods when the operator is upgraded. */
   @ParameterizedTest
-  @CsvSource({"0, 1.16.1", "4, 1.16.1", "5, 1.34.0"})
+  @CsvSource({"0, 1.16.1", "1, 1.34.0"})
   void defaultExporterDependsOnTheRecordedDefaults(int version, String tag) {
     ObjectNames names =
         new ObjectNames(new ClusterKey("data", "demo"), new ClusterDefaults("demo", version));

@@ -48,7 +48,7 @@ public final class PodFailures {
   public static boolean hasRevision(ObservedPod pod, ClusterSpec spec, ObjectNames names) {
     return spec.rack(pod.rack())
         .filter(rack -> ServerConfig.of(spec, rack).hash(names).equals(pod.revision().configHash()))
-        .filter(rack -> PodSpecHash.matches(pod.revision().podSpecHash(), spec, rack))
+        .filter(rack -> PodSpecHash.digest(spec, rack).equals(pod.revision().podSpecHash()))
         .isPresent();
   }
 

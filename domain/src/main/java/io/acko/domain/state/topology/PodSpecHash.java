@@ -44,7 +44,7 @@ public final class PodSpecHash {
       List.of(
           new Input("rack", (_, rack) -> JsonValue.of(rack.id()), List.of()),
           new Input("image", (spec, _) -> JsonValue.of(spec.image()), List.of("image")),
-          new Input("podSpec", (spec, _) -> podSpec(spec).without("metadata"), List.of("podSpec")),
+          new Input("podSpec", (spec, _) -> podSpec(spec), List.of("podSpec")),
           new Input(
               "placement",
               (_, rack) -> JsonObject.ofTexts(rack.placement()),
@@ -92,27 +92,13 @@ public final class PodSpecHash {
 
   /** The pod spec hash of a rack. */
   public static String digest(ClusterSpec spec, Rack rack) {
-    return JsonDigest.of(inputs(spec, rack).build());
-  }
-
-  /** The hash of the operator versions that restarted pods for a label or an annotation. */
-  static String digestWithMetadata(ClusterSpec spec, Rack rack) {
-    return JsonDigest.of(inputs(spec, rack).putUnlessEmpty("podSpec", podSpec(spec)).build());
-  }
-
-  /** Without pod metadata, both hashes are the same. */
-  static boolean hasMetadata(ClusterSpec spec) {
-    return podSpec(spec).get("metadata").isPresent();
-  }
-
-  private static JsonObjectBuilder inputs(ClusterSpec spec, Rack rack) {
     JsonObjectBuilder inputs = JsonObject.build();
     INPUTS.forEach(input -> inputs.putUnlessEmpty(input.key(), input.value().apply(spec, rack)));
-    return inputs;
+    return JsonDigest.of(inputs.build());
   }
 
   private static JsonObject podSpec(ClusterSpec spec) {
-    return spec.document().map("podSpec").without("podManagementPolicy");
+    return spec.document().map("podSpec").without("podManagementPolicy").without("metadata");
   }
 
   /**
@@ -203,10 +189,5 @@ public final class PodSpecHash {
       case VolumeSource.PassedThrough(String type, JsonValue body) -> JsonObject.of(type, body);
       case VolumeSource.Missing _ -> JsonObject.EMPTY;
     };
-  }
-
-  /** Returns whether this or an earlier operator version computes the hash for the spec. */
-  static boolean matches(String hash, ClusterSpec spec, Rack rack) {
-    return hash.equals(digest(spec, rack)) || hash.equals(digestWithMetadata(spec, rack));
   }
 }

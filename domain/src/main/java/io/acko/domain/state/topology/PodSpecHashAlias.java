@@ -6,16 +6,15 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Declares the pod spec hashes of ACKO or an earlier version equal to this operator's hash.
+ * Declares the pod spec hash of ACKO equal to this operator's hash.
  *
  * <p>ACKO hashes different input, so every pod would be outdated after a takeover. The hash found
  * at takeover is stored on the StatefulSet, unless the spec has changed since ACKO last applied it.
  *
- * @param foreign the hashes on the existing pods, separated by commas
+ * @param foreign ACKO's hash, which the existing pods have
  * @param own the equivalent hash of this operator
  */
 public record PodSpecHashAlias(String foreign, String own) {
@@ -42,25 +41,7 @@ public record PodSpecHashAlias(String foreign, String own) {
 
   /** Returns the alias that a StatefulSet has, or that it gets when it is taken over. */
   static Optional<PodSpecHashAlias> of(ClusterResource resource, Rack rack, ObservedObject set) {
-    return upgraded(resource, rack, set.body())
-        .or(() -> on(set.body()))
-        .or(() -> takenOver(resource, rack, set));
-  }
-
-  /** Replaces a hash that still includes the pod metadata, and keeps what was equal to it. */
-  private static Optional<PodSpecHashAlias> upgraded(
-      ClusterResource resource, Rack rack, JsonObject set) {
-    String found = DesiredRevision.annotation(set, ObjectNames.POD_SPEC_HASH).orElse("");
-    String older =
-        on(set).filter(one -> one.own.equals(found)).map(one -> "," + one.foreign).orElse("");
-    return resource
-        .desiredAndAppliedSpecs()
-        .filter(PodSpecHash::hasMetadata)
-        .filter(spec -> PodSpecHash.digestWithMetadata(spec, spec.rackOr(rack)).equals(found))
-        .map(spec -> PodSpecHash.digest(spec, spec.rackOr(rack)))
-        .filter(own -> !own.equals(found))
-        .map(own -> new PodSpecHashAlias(found + older, own))
-        .findFirst();
+    return on(set.body()).or(() -> takenOver(resource, rack, set));
   }
 
   private static Optional<PodSpecHashAlias> takenOver(
@@ -87,6 +68,6 @@ public record PodSpecHashAlias(String foreign, String own) {
 
   /** Returns whether the alias maps the pod's hash to the desired one. */
   boolean makesEqual(String pods, String desired) {
-    return own.equals(desired) && List.of(foreign.split(",", -1)).contains(pods);
+    return own.equals(desired) && foreign.equals(pods);
   }
 }

@@ -132,7 +132,7 @@ public record RackStatefulSet(
     Rack settings = resource.rack(id);
     return hashes.has(
             ObjectNames.CONFIG_HASH, ServerConfig.of(spec, settings).hash(resource.names()))
-        && PodSpecHash.matches(hashes.text(ObjectNames.POD_SPEC_HASH).orElse(""), spec, settings);
+        && hashes.has(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, settings));
   }
 
   /** Returns whether its controller has observed its latest generation. */

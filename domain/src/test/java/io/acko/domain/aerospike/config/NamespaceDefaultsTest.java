@@ -13,10 +13,10 @@ class NamespaceDefaultsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "4 | {} | 120",
-        "3 | {} | unset",
-        "4 | {nsup-period: 0} | 0",
-        "4 | {allow-ttl-without-nsup: true} | unset"
+        "1 | {} | 120",
+        "0 | {} | unset",
+        "1 | {nsup-period: 0} | 0",
+        "1 | {allow-ttl-without-nsup: true} | unset"
       })
   void onlyNewClustersGetAnNsupPeriod(int defaults, String namespace, String expected) {
     JsonObject config =

@@ -290,15 +290,15 @@ class PodRevisionComparisonTest {
   }
 
   @Test
-  void hashThatIncludedTheLabelsStaysValidWithItsAlias() {
+  void storedAliasAcceptsOnlyItsTwoHashes() {
     ClusterSpec spec =
         ClusterSpec.read(document().overlaidBy(Doc.of("{podSpec: {metadata: {labels: {a: b}}}}")));
-    String former = PodSpecHash.digestWithMetadata(spec, Rack.IMPLICIT);
+    String own = PodSpecHash.digest(spec, Rack.IMPLICIT);
     ClusterResource resource = Clusters.resource(spec);
     JsonObject body =
         Doc.of(
             "{metadata: {annotations: {acko.io/adopted-podspec-hash: %s=%s}}, spec: {template: {metadata: {annotations: {acko.io/podspec-hash: %2$s}}}}}"
-                .formatted(PEERS, former));
+                .formatted(PEERS, own));
     ObservedObject set =
         new ObservedObject(
             resource.names().statefulSet(0),
@@ -310,9 +310,9 @@ class PodRevisionComparisonTest {
 
     DesiredRevision desired = DesiredRevision.of(resource, Rack.IMPLICIT, set);
 
-    assertThat(desired.podSpecHash()).isNotEqualTo(former);
-    assertThat(List.of(PEERS, former, "other"))
+    assertThat(desired.podSpecHash()).isEqualTo(own);
+    assertThat(List.of(PEERS, own, "other"))
         .filteredOn(hash -> desired.hasPodSpecOf(TestPod.named("p").podSpecHash(hash).build()))
-        .containsExactly(PEERS, former);
+        .containsExactly(PEERS, own);
   }
 }
