@@ -12,17 +12,17 @@ public enum Reason implements ApiEnum {
   RECORDS_MAY_BE_LOST(
       "RecordsMayBeLost",
       Category.DATA_LOSS,
-      "as many Aerospike nodes lost their storage as a namespace had replicas; this is reported for 24 hours",
+      "so many Aerospike nodes lost their storage that some records may have lost all their replicas; this is reported for 24 hours",
       "check the records and restore missing ones with acko restore --existing-records Keep; this report ends 24 hours after the loss"),
   RECORDS_MAY_BE_OVERWRITTEN(
       "RecordsMayBeOverwritten",
       Category.DATA_LOSS,
-      "the cluster may have served clients while some stored records had no current copy on a running server, so that updates replaced them; this is reported for 24 hours",
+      "the cluster may have served clients while some stored records had no current copy on a running server. An update during that time replaces the stored record; this is reported for 24 hours",
       "check the records that clients updated during the failure, and repair them from a backup; this report ends after 24 hours"),
   RECENT_WRITES_MAY_BE_LOST(
       "RecentWritesMayBeLost",
       Category.DATA_LOSS,
-      "all replicas of some records were killed together, before they had flushed their last writes; this is reported for 24 hours",
+      "all servers that hold some of the records were killed together, before they had flushed their last writes; this is reported for 24 hours",
       "repeat or check the writes of the last seconds before the failure; this report ends after 24 hours"),
   CLUSTER_INCOMPLETE(
       "ClusterIncomplete",
@@ -43,12 +43,12 @@ public enum Reason implements ApiEnum {
       "DataUsedPct",
       Category.STOP_WRITES,
       "the used storage of a namespace has reached stop-writes-used-pct",
-      "raise data-size, filesize or that limit, or add nodes"),
+      "raise data-size, filesize or that limit, or add Aerospike nodes"),
   DATA_AVAIL_PCT(
       "DataAvailPct",
       Category.STOP_WRITES,
       "the free blocks of a namespace are below stop-writes-avail-pct",
-      "raise data-size or filesize, add nodes, or delete records"),
+      "raise data-size or filesize, add Aerospike nodes, or delete records"),
   INDEXES_MEMORY_BUDGET(
       "IndexesMemoryBudget",
       Category.STOP_WRITES,
@@ -58,7 +58,7 @@ public enum Reason implements ApiEnum {
       "SystemMemory",
       Category.STOP_WRITES,
       "system memory usage exceeds stop-writes-sys-memory-pct",
-      "raise the memory limit of the pods, or add nodes"),
+      "raise the memory limit of the pods, or add Aerospike nodes"),
   LIMIT_REACHED(
       "LimitReached",
       Category.STOP_WRITES,
@@ -73,7 +73,7 @@ public enum Reason implements ApiEnum {
       "OutOfFreeBlocks",
       Category.STOP_WRITES,
       "a namespace has only the blocks left that are reserved for defragmentation, so writes fail",
-      "raise data-size or filesize, which may skip a refill; if the restart waits, add nodes or delete records"),
+      "raise data-size or filesize, which restarts the pods and may skip their refill; if the restart waits, add Aerospike nodes or delete records"),
   SET_QUOTA(
       "SetQuota",
       Category.STOP_WRITES,
@@ -108,7 +108,7 @@ public enum Reason implements ApiEnum {
       "KubernetesNodeDown",
       Category.NODE,
       "a pod or its volume is on a Kubernetes node that is not Ready",
-      "restore the node, or follow the command in the message"),
+      "restore the Kubernetes node, or follow the command in the message"),
   RESTART_FAILED(
       "RestartFailed",
       Category.BLOCKED,
@@ -117,12 +117,12 @@ public enum Reason implements ApiEnum {
   LAST_REPLICA(
       "LastReplica",
       Category.BLOCKED,
-      "some data would lose its last replica, or its updates while the only replica is down",
+      "some data would lose its last replica, or updates could be lost while the only replica is down",
       "raise the replication-factor, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
   CAPACITY_THRESHOLD(
       "CapacityThreshold",
       Category.BLOCKED,
-      "the Aerospike nodes would evict records that have a TTL, because they reach a threshold without the pod or repeat an earlier eviction when it starts",
+      "the Aerospike nodes would evict records that have a TTL. Either they reach an eviction threshold while the pod is away, or an earlier record eviction is repeated when the pod starts",
       "follow the message, or list the namespace in spec.lifecycle.cacheNamespaces"),
   TOO_MANY_NODES_LOST(
       "TooManyNodesLost",
@@ -148,12 +148,12 @@ public enum Reason implements ApiEnum {
       "LostServerStillRunning",
       Category.BLOCKED,
       "a pod's Kubernetes node is unreachable, but its server still responds or is a cluster member",
-      "restore the kubelet's connection to the API server, or shut the node down"),
+      "restore the kubelet's connection to the API server, or shut the Kubernetes node down"),
   VOLUME_ON_LOST_NODE(
       "VolumeOnLostNode",
       Category.BLOCKED,
       "a lost pod has a volume that its old server may still write to, or that the operator may not delete",
-      "restore the node, or follow the command in the message once the node is shut down"),
+      "restore the Kubernetes node, or follow the command in the message once the node is shut down"),
   REFILL_REFUSED(
       "RefillRefused",
       Category.BLOCKED,
@@ -163,7 +163,7 @@ public enum Reason implements ApiEnum {
       "RecordsOnLostNode",
       Category.BLOCKED,
       "a lost pod may hold the only replica of some records",
-      "restore the node, or accept the loss with the command in the message"),
+      "restore the Kubernetes node, or accept the loss with the command in the message"),
 
   RESTART_INEFFECTIVE(
       "RestartIneffective",
@@ -178,8 +178,8 @@ public enum Reason implements ApiEnum {
   REPLICAS_INCOMPLETE(
       "ReplicasIncomplete",
       Category.BLOCKED,
-      "a node ran out of free blocks and may lack some writes, and the pod that has them would be emptied or removed",
-      "delete records that have returned after a crash again, or restart all pods once without a refill, or write those records again, or accept the loss with the command in the message"),
+      "an Aerospike node ran out of free blocks and may lack some writes, and the pod that has those writes would be emptied or removed",
+      "if deleted records have returned after a crash, delete those records again; otherwise restart all pods once without a refill, or repeat the missing writes, or accept the loss with the command in the message"),
   DATA_NOT_PERSISTED(
       "DataNotPersisted",
       Category.BLOCKED,
@@ -263,7 +263,7 @@ public enum Reason implements ApiEnum {
   NODE_HISTORY_UNKNOWN(
       "NodeHistoryUnknown",
       Category.BLOCKED,
-      "the cluster was never observed complete, so earlier node losses are unknown",
+      "the operator has never observed the complete cluster, so it does not know whether Aerospike nodes were lost earlier",
       "bring all Aerospike nodes up once, or delete the failed pod manually"),
   REJECTED_BY_AEROSPIKE(
       "RejectedByAerospike",
@@ -329,7 +329,7 @@ public enum Reason implements ApiEnum {
       "StorageTruncated",
       Category.POD,
       "a data file or device is smaller than the data that was written to it, so the records at its end are gone from this pod",
-      "run acko restart NAME --pod POD --refill; if no other pod has the records, restore the earlier filesize, which starts the server with those that are left"),
+      "run acko restart NAME --pod POD --refill; if no other pod has the records, restore the earlier filesize, so that the server starts with the remaining records"),
   INDEX_EXCEEDS_MEMORY(
       "IndexExceedsMemory",
       Category.POD,
@@ -374,7 +374,7 @@ public enum Reason implements ApiEnum {
       "PodNotCreated",
       Category.POD,
       "the API server rejects a pod or its PVC, for example because of a ResourceQuota, Pod Security, a webhook or a missing ServiceAccount",
-      "remove the cause that the API server's answer in the message names; the StatefulSet controller retries within 17 minutes"),
+      "read the API server's answer in the message, and remove the cause that it names; the StatefulSet controller retries within 17 minutes"),
   NO_IPV4_ADDRESS(
       "NoIPv4Address",
       Category.POD,
@@ -394,7 +394,7 @@ public enum Reason implements ApiEnum {
       "MemberUnreachable",
       Category.MEMBER,
       "an Aerospike node that had joined the cluster does not respond to the operator",
-      "run kubectl describe pod: failed probes mean that the server hangs or lacks CPU; without them, check its Kubernetes node, the network and the NetworkPolicies"),
+      "run kubectl describe pod: failed probes mean that the server hangs or lacks CPU; if no probe has failed, check its Kubernetes node, the network and the NetworkPolicies"),
   MEMBER_LEFT(
       "MemberLeft",
       Category.MEMBER,
@@ -404,7 +404,7 @@ public enum Reason implements ApiEnum {
       "MemberSplit",
       Category.MEMBER,
       "an Aerospike node responds, but is not in one cluster with the majority of the nodes",
-      "check the network between the pods and that each gets CPU, and do not delete the pod"),
+      "check the network between the pods and that each pod gets enough CPU; do not delete the pod"),
   DYNAMIC_CONFIG_REJECTED(
       "DynamicConfigRejected",
       Category.DYNAMIC_CONFIG,
@@ -428,7 +428,7 @@ public enum Reason implements ApiEnum {
   PDB_DENIED(
       "PdbDenied",
       Category.OTHER,
-      "an admission policy has denied the PDB that blocks evictions, which the operator needs for every restart and during migrations",
+      "an admission policy has denied the PDB that blocks pod evictions. The operator needs this PDB for every restart and during migrations",
       "have this PDB exempted from the policy, which costs no safety, and then set the annotation acko.io/force-reconcile=true; or set spec.disablePDB to true, after which nothing makes a drain wait, and two drains in a row can lose records"),
   SEVERAL_PDBS(
       "SeveralPdbs",
@@ -474,7 +474,7 @@ public enum Reason implements ApiEnum {
       "RecordsEvicted",
       Category.SERVICE,
       "a namespace that is not in spec.lifecycle.cacheNamespaces has dropped records before their TTL ended",
-      "raise the threshold with spec.enableDynamicConfigUpdate, or list a cache in spec.lifecycle.cacheNamespaces"),
+      "raise the threshold with spec.enableDynamicConfigUpdate, or, if the namespace is a cache, list it in spec.lifecycle.cacheNamespaces"),
   DEVICE_READ_ERRORS(
       "DeviceReadErrors",
       Category.SERVICE,
@@ -488,7 +488,7 @@ public enum Reason implements ApiEnum {
   TTL_WRITES_REFUSED(
       "TtlWritesRefused",
       Category.SERVICE,
-      "every write to an empty namespace has failed, and without nsup-period it refuses those with a TTL",
+      "every write to an empty namespace has failed. The namespace has no nsup-period, so it refuses writes that have a TTL",
       "set nsup-period in the namespace, for example to 120"),
   WRITES_DISABLED(
       "WritesDisabled",
@@ -544,7 +544,7 @@ public enum Reason implements ApiEnum {
       "NearlyFull",
       Category.CAPACITY,
       "a namespace has reached 80% of the usage at which writes stop",
-      "raise data-size or filesize, add nodes, or delete records"),
+      "raise data-size or filesize, add Aerospike nodes, or delete records"),
   INDEXES_NEARLY_FULL(
       "IndexesNearlyFull",
       Category.CAPACITY,
@@ -554,12 +554,12 @@ public enum Reason implements ApiEnum {
       "LastBlocksInUse",
       Category.CAPACITY,
       "a file, device or memory stripe has no free block left, but no write has failed yet",
-      "enlarge the storage; if the restart waits, add nodes"),
+      "enlarge the storage; if the restart waits, add Aerospike nodes"),
   NO_ROOM_FOR_NODE_LOSS(
       "NoRoomForNodeLoss",
       Category.CAPACITY,
-      "after the loss of one node, its data would put the others into stop-writes",
-      "add nodes, or raise data-size, filesize or indexes-memory-budget"),
+      "if one Aerospike node were lost, copying its data would put the other nodes into stop-writes",
+      "add Aerospike nodes, or raise data-size, filesize or indexes-memory-budget"),
   REPLICAS_ON_ONE_NODE(
       "ReplicasOnOneNode",
       Category.OTHER,
@@ -628,8 +628,8 @@ public enum Reason implements ApiEnum {
   WAITING_FOR_LOST_NODE(
       "WaitingForLostNode",
       Category.WAITING,
-      "a pod's Kubernetes node is lost, but not yet for spec.lifecycle.replaceLostPodsAfter",
-      "wait until the time in the message, or restore the node"),
+      "a pod's Kubernetes node is lost, but the time in spec.lifecycle.replaceLostPodsAfter has not passed yet",
+      "wait until the time in the message, or restore the Kubernetes node"),
   POD_NOT_READY(
       "PodNotReady",
       Category.WAITING,
@@ -704,7 +704,7 @@ public enum Reason implements ApiEnum {
       "ReplicationFactorChanges",
       Category.WAITING,
       "the pod would restart with a different replication factor, which stalls migrations",
-      "wait until the running nodes have the new value; the message shows what blocks it"),
+      "wait until the running Aerospike nodes have the new value; the message shows what blocks it"),
   STOP_WRITES(
       "StopWrites",
       Category.WAITING,
@@ -773,7 +773,7 @@ public enum Reason implements ApiEnum {
   DEFERRED(
       "Deferred",
       Category.WAITING,
-      "a step must be retried later, for example because a PDB denied an eviction",
+      "a step must be retried later, for example because a PDB denied the eviction of a pod",
       "wait for the retry; if it persists, fix the cause in the message"),
   AWAITING_CANARY_APPROVAL(
       "AwaitingCanaryApproval",
@@ -793,7 +793,7 @@ public enum Reason implements ApiEnum {
   EVICTION_WOULD_LOSE_DATA(
       "EvictionWouldLoseData",
       Category.EXPECTED_WAIT,
-      "the PDB refuses node drains, because the eviction of a pod could lose acknowledged writes or make the nodes reject new ones",
+      "it is not safe to drain a Kubernetes node, because the eviction of a pod could lose acknowledged writes or make the Aerospike nodes reject new ones",
       "follow the message before you drain a Kubernetes node"),
   CONFIRMING_STABILITY(
       "ConfirmingStability",
@@ -813,7 +813,7 @@ public enum Reason implements ApiEnum {
   REPLACING_STORAGE(
       "ReplacingStorage",
       Category.PROGRESS,
-      "a StatefulSet or PVCs that were never bound are deleted, to create them with the corrected storage",
+      "the operator deletes a StatefulSet, or PVCs that were never bound, so that they are recreated with the corrected storage",
       "wait; if it takes long, check the finalizers of the object that the message names"),
   RESTORING_PODS(
       "RestoringPods",
@@ -843,7 +843,7 @@ public enum Reason implements ApiEnum {
   MIGRATIONS_HELD(
       "MigrationsHeld",
       Category.PLANNED,
-      "the nodes do not copy the records of an absent pod, because they would not fit, so some records have one running copy",
+      "the Aerospike nodes have no room for the records of an absent pod and do not copy them, so some records have one running copy",
       "wait for the pod, and do not stop another one"),
   TTL_WRITES_DISABLED(
       "TtlWritesDisabled",

@@ -35,7 +35,7 @@ public final class BrokenPodRefills {
       if (!PlannedRefills.isReplicated(
           context.nodes(), name, ObservedNamespace::configuredReplicationFactor)) {
         return List.of(
-            "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods, or to give up its records, delete its PVCs and the pod and restore a backup"
+            "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods. To give up this pod's records instead, delete its PVCs and the pod and restore a backup"
                 .formatted(name, pod.name()));
       }
     }

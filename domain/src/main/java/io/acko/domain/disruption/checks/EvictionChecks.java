@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 
 /** Judges the evictions of a node drain by the checks of the operator's own restarts (ADR 0027). */
 public final class EvictionChecks {
-  private static final String REFUSAL = "The PDB refuses node drains. ";
+  private static final String REFUSAL = "It is not safe to drain a Kubernetes node. ";
   private static final String BY_CONSENT =
-      "Allow one eviction with the command below, or all of them by listing a cache in spec.lifecycle.cacheNamespaces. ";
+      "Allow one eviction of a pod with the command below. If the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces to allow all pod evictions. ";
 
   /** The checks that no consent to a loss of data overrides. */
   private static final Set<SafetyCheck> WITHOUT_CONSENT =

@@ -58,7 +58,7 @@ public final class LostPodChecks {
         LostPods.outage(context)
             .flatMap(outage -> dueAt(context.observed(), context.operatorState(), outage));
     if (due.isEmpty()) {
-      return List.of("it is unknown since when the Kubernetes node has been lost");
+      return List.of("the operator does not know when the Kubernetes node was lost");
     }
     return context.now().isBefore(due.get())
         ? List.of(

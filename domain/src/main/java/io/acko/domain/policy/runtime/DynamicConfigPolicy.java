@@ -77,7 +77,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
       return Optional.of(
           PolicyResult.waitFor(
               Reason.APPLYING_DYNAMIC_CONFIG,
-              "The new migration settings wait until the pods have ended their temporary ones",
+              "The new migration settings wait until the pods no longer use temporary migration settings",
               SetConfigSteps.SOON));
     }
     return RoomReduction.beforeReconfiguring(context);

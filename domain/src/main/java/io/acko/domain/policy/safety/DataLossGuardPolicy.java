@@ -32,7 +32,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static final String DROPPED = "may hold data but was removed from the spec. Add it back";
   private static final String ONLY_REPLICA_MOVED =
       "has replication factor 1, and a pod that restarts with the new storage settings would not "
-          + "find its records. Revert them until the cluster is Ready with two replicas";
+          + "find its records. Revert those settings until the cluster is Ready with two replicas";
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {

@@ -62,7 +62,7 @@ final class DataProblems {
       return new Problem(
           Reason.RECORDS_MAY_BE_OVERWRITTEN,
           namespaces,
-          "Records of namespace %s may be lost or incomplete: the cluster may have served clients while their current copies were only on %s. An update during that time replaces the stored record"
+          "Records of namespace %s may be lost or incomplete: the cluster may have served clients while the current copies of these records were only on %s. An update during that time replaces the stored record"
               .formatted(namespaces, pods));
     }
     if (loss.kind() == PossibleDataLoss.Kind.RECENT_WRITES) {
@@ -152,7 +152,7 @@ final class DataProblems {
               Reason.NODES_LOST,
               "Aerospike nodes that left since the cluster was last stable: " + pods));
     }
-    String message = "Some records may have no replica outside " + pods;
+    String message = "Some records may be stored only on " + pods;
 
     Optional<String> downtime = RestartDowntime.describe(input.observed().resource(), state);
     if (downtime.isEmpty() && isAccepted(input, withoutReplica)) {
@@ -171,7 +171,7 @@ final class DataProblems {
             Reason.RECORDS_UNAVAILABLE,
             message
                 + (persistent
-                    ? ", and return only with their PVCs"
-                    : ", and are lost if those servers stop or have stopped")));
+                    ? ". These records return only if those pods return with their PVCs"
+                    : ". These records are lost if those servers stop or have stopped")));
   }
 }

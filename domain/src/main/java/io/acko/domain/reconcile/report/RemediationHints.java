@@ -134,7 +134,7 @@ public final class RemediationHints {
       case NAMESPACE_TOO_SMALL -> "Add pods or storage to the cluster.";
       case CLUSTER_DELETED ->
           "Delete this resource, or retry it if it is meant for the new cluster of that name.";
-      case ALREADY_ACCEPTED -> "Delete this resource; any files of it stay in the store.";
+      case ALREADY_ACCEPTED -> "Delete this resource; any files that it wrote stay in the store.";
       case STORE_CREDENTIALS_MISSING ->
           "Set credentialsSecretName to a Secret with the keys, or spec.job.serviceAccountName for workload identity.";
       case STORE_UNAVAILABLE -> "Check the endpoint, the network policies and the free space.";

@@ -153,7 +153,7 @@ final class ReturnedRecords {
       return "wait for the added pods, which make room; if they stay Pending, provide machines for them";
     }
     ClusterKey key = observed.resource().key();
-    return "the records stay until your application deletes them again. More pods make room for them, and Kubernetes must be able to schedule those. To add them, "
+    return "the records stay until your application deletes them again. More pods make room for them, and Kubernetes must be able to schedule the new pods. To add the pods, "
         + "run: kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
             .formatted(key.name(), key.namespace(), size);
   }

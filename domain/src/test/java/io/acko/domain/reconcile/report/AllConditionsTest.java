@@ -163,7 +163,7 @@ class AllConditionsTest {
         whenTrue(
             ConditionType.DATA_AT_RISK,
             "RecordsUnavailable",
-            "no replica outside demo-0-1, demo-0-2",
+            "stored only on demo-0-1, demo-0-2",
             cluster -> lost(lost(cluster), "demo-0-1")),
         whenTrue(
             ConditionType.DATA_AT_RISK,
