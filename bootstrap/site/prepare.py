@@ -21,6 +21,8 @@ ROOT = HERE.parent.parent
 DOCS = ROOT / "bootstrap/docs"
 SAMPLES = ROOT / "bootstrap/samples"
 CONTENTS = DOCS / "contents.md"
+# Explains the tags of regression tests. It is of no use to a user, so the site leaves it out.
+KNOWN_FAULTS = DOCS / "development/known-faults.md"
 
 PLACEHOLDER = "OWNER/REPO"
 REPOSITORY = os.environ.get("GITHUB_REPOSITORY") or PLACEHOLDER
@@ -32,7 +34,7 @@ CODE_OR_LINK = re.compile(r"```.*?```|`[^`\n]*`|\]\((?P<path>[^)#:\s]+)(?P<ancho
 
 # The place in the site of each file or directory of the repository that the site includes.
 PLACES = {
-    **{file: file.relative_to(DOCS) for file in DOCS.rglob("*") if file.is_file()},
+    **{file: file.relative_to(DOCS) for file in DOCS.rglob("*") if file.is_file() and file != KNOWN_FAULTS},
     **{file: Path("project", file.name.lower()) for file in ROOT.glob(".github/*.md") if file.stem.isalpha()},
     **{file: Path("samples", file.stem + ".md") for file in SAMPLES.glob("*.yaml")},
     ROOT / "README.md": Path("overview.md"),
@@ -104,8 +106,8 @@ def with_strict_lists(text):
 
 
 def front_matter(place):
-    """Keeps test lists, other operators' faults and past decisions out of a user's search results."""
-    hidden = place.parent.name == "adr" or place.stem in ("guarantees", "known-faults")
+    """Keeps test lists and past decisions out of a user's search results."""
+    hidden = place.parent.name == "adr" or place.stem == "guarantees"
     return "---\nsearch:\n  exclude: true\n---\n" if hidden else ""
 
 
