@@ -38,7 +38,9 @@ public final class BackupPlanner {
     this.operatorImage = operatorImage;
   }
 
-  /** Returns the name of every Job of a resource, so that no two of them can exist together. */
+  /**
+   * Returns the Job name for a resource. All its attempts use the same name, so that two of its Jobs can never exist together.
+   */
   public static String jobName(BackupMetadata owner) {
     String name = owner.name().replace('.', '-');
     return name.substring(0, Math.min(name.length(), JOB_NAME_PREFIX))

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reconciles an AerospikeBackup. An attempt starts on a stable cluster, and its Job writes the
- * manifest only if the cluster key has not changed since.
+ * Reconciles an AerospikeBackup.
+ *
+ * <p>The operator waits until the cluster is stable, and then starts a Job. The Job copies the records and finally writes {@code manifest.json}, which marks the backup as complete. If an Aerospike node has joined or left in the meantime, the Job does not write that file, and the attempt fails.
  */
 final class BackupPolicy {
   private final BackupResource.Backup backup;
@@ -38,7 +39,8 @@ final class BackupPolicy {
 
   BackupPlan plan() {
     if (backup.status().phase() == BackupPhase.COMPLETED) {
-      // An edit starts nothing, but GitOps tools wait until it is observed.
+      // Editing a completed backup starts nothing. But GitOps tools wait until observedGeneration
+      // is updated.
       BackupStatus status = backup.status().withGeneration(backup.metadata().generation());
       return job.done()
           .plan(new BackupResource.Backup(backup.metadata(), backup.spec(), status), observed);
@@ -64,7 +66,9 @@ final class BackupPolicy {
         .orElseGet(() -> StableCluster.of(cluster, observed.now()));
   }
 
-  /** A backup of a partly restored cluster would become the newest one, and replace a good one. */
+  /**
+   * Waits for an unfinished restore, or for another running backup. A backup of a partly restored cluster would become the newest one, and replace a good one.
+   */
   private Optional<JobProgress> otherTransfer(ObservedCluster cluster) {
     return observed
         .othersOfCluster(BackupResource.Restore.class)
@@ -118,7 +122,8 @@ final class BackupPolicy {
     return observed
         .othersOfCluster(BackupResource.Restore.class)
         .filter(one -> one.spec().namespaces().isEmpty() && one.spec().sets().isEmpty())
-        // The records that it kept may be defaults that an application wrote after the loss.
+        // A restore that keeps existing records does not count. Those records may be default values
+        // that an application wrote after the data loss.
         .filter(one -> one.spec().existingRecords() != RestoreSpec.ExistingRecords.KEEP)
         .map(BackupResource.Restore::status)
         .filter(status -> status.phase() == BackupPhase.COMPLETED)
@@ -143,7 +148,9 @@ final class BackupPolicy {
         backup.status().withBackup(summary));
   }
 
-  /** It is present, because the spec was valid when the attempt started. */
+  /**
+   * Returns the destination. It is present, because the spec was valid when the attempt started.
+   */
   private BackupDestination destination() {
     return backup.spec().destination().orElseThrow();
   }

@@ -9,8 +9,9 @@ import io.acko.domain.status.BackupStatus;
 import java.util.Optional;
 
 /**
- * Makes a backup or restore run once, and only for the cluster that it was meant for. An annotation
- * records that cluster, because a copy of the resource keeps it and loses the status (ADR 0092).
+ * Ensures that a backup or restore runs only once, and only for the cluster that it was created for (ADR 0092).
+ *
+ * <p>When a resource is copied, the copy keeps the annotations but loses the status, so it would run again. The operator therefore records the UID of the cluster in an annotation. It refuses a resource that has this annotation but no status, or whose annotation names another cluster.
  */
 final class ClusterBinding {
   /** The UID of the cluster; empty while there is none. */
@@ -40,7 +41,9 @@ final class ClusterBinding {
                 "AerospikeCluster " + resource.clusterName() + " was deleted meanwhile"));
   }
 
-  /** Returns the write that must follow the status and precede a Job, if it is still needed. */
+  /**
+   * Returns the write that sets the annotation, if it is still needed. It must run after the status write and before a Job is created.
+   */
   static Optional<BackupWrite> write(BackupObservation observed) {
     String uid = clusterUid(observed);
     Optional<BackupStatus> status = BackupPlanner.transferStatus(observed.resource());

@@ -47,11 +47,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Starts, follows and retries the Jobs of one backup, restore or schedule.
+ * Starts, follows and retries the Jobs of one backup, restore or schedule. Each attempt is one Job.
  *
- * <p>A Job is created only right after the status write that counts it, and only when no former Job
- * or pod is left. That write fails if the status was stale, so an attempt starts at most once. If
- * the operator stops between the two writes, the attempt has failed.
+ * <p>When no earlier Job or pod is left, the operator first counts the new attempt in the status, and then creates the Job. The status write fails if the operator has read a stale status, so an attempt starts at most once. If the operator stops between the two writes, the attempt counts as failed.
  */
 final class JobAttemptPolicy {
 
@@ -69,7 +67,9 @@ final class JobAttemptPolicy {
   private static final Duration MAX_POLL = Duration.ofSeconds(15);
   private static final int POLLS_PER_AGE = 20;
 
-  /** After any other error, the API server may have created the Job. */
+  /**
+   * The errors which prove that the Job was not created. After any other error, it may exist.
+   */
   private static final Set<FailureReason> REFUSED =
       Set.of(
           FailureReason.REJECTED_BY_API_SERVER,
@@ -100,8 +100,9 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * The operator version is not an input, because users do not expect a failed backup or restore to
-   * run after an upgrade. Each new backup gives a schedule's retention another try.
+   * Returns whether the circuit breaker permits an attempt. A change of the breaker's input allows a new attempt.
+   *
+   * <p>The operator version is not part of that input, because users do not expect a failed backup or restore to run after an upgrade. For a schedule, the newest backup is part of it, so each new backup gives a failed retention another try.
    */
   private static CircuitBreakerDecision permit(
       BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
@@ -117,7 +118,9 @@ final class JobAttemptPolicy {
         config);
   }
 
-  /** Returns whether a restore that is waiting for a retry will not make it. */
+  /**
+   * Returns whether the operator has given up on a restore whose status still shows a pending retry.
+   */
   static boolean stopsRetrying(BackupResource.Restore restore, BackupObservation observed) {
     return restore.isWaitingToRetry()
         && RetryLimits.reasonToStop(
@@ -182,7 +185,9 @@ final class JobAttemptPolicy {
         .orElseGet(() -> report.apply(waiting(BackupReason.CLUSTER_NOT_FOUND, missing)));
   }
 
-  /** A trial that is due but is not made must not leave the breaker half-open. */
+  /**
+   * Returns the progress when no attempt starts. It uses the stored breaker, so that the breaker does not become half-open for a trial attempt that is never made.
+   */
   private JobProgress withoutAttempt() {
     JobProgress progress = backOff(stored.breaker());
     boolean failsNow =
@@ -213,7 +218,7 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * An attempt that runs into a timeout lasts longer than its backoff, and would hide the cause.
+   * Appends the last failure to a message. An attempt that runs into a timeout lasts longer than the pause between attempts, so the status would otherwise rarely show the cause.
    */
   private String withLastFailure(String message) {
     return permit.breaker().isClean()
@@ -260,7 +265,8 @@ final class JobAttemptPolicy {
     if (!pods.isEmpty()) {
       return pods.stream().allMatch(JobResults::hasNotStarted);
     }
-    // The event also remains if a pod was created later, has run and was deleted.
+    // The FailedCreate event alone is no proof. It also remains if a pod was created later, has run
+    // and was deleted.
     return observed.job().warning().filter(one -> one.reason().equals("FailedCreate")).isPresent()
         && !JobResults.hasCountedPod(job.get());
   }
@@ -430,7 +436,9 @@ final class JobAttemptPolicy {
         JobProgress.State.SUCCEEDED, "", "", idle(permit.breaker()), delete(), Requeue.ON_CHANGE);
   }
 
-  /** Counts a failure. The Job is kept until the next attempt for its log, if it has ended. */
+  /**
+   * Counts a failure. A Job that has ended is kept until the next attempt, so that the user can read its log.
+   */
   JobProgress failed(Failure failure) {
     CircuitBreaker breaker = permit.breaker();
     CircuitBreakerTransition transition =
@@ -543,8 +551,7 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * A Job that the status has not counted means that the status is stale or was lost. Counting it
-   * forces a status write, which fails in the first case, before the Job is deleted.
+   * Returns the attempts without an active Job. If a Job exists that the status has not counted, the status is stale or was lost. Counting that Job forces a status write. With a stale status the write fails, and the Job is not deleted by mistake.
    */
   private JobAttempts idle(CircuitBreaker breaker) {
     return attempts(Math.max(stored.count(), number()), Optional.empty(), breaker);

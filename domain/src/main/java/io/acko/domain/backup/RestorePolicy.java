@@ -29,14 +29,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reconciles an AerospikeRestore. One Job reads the manifest. The operator then checks that the
- * namespaces exist, are empty and have room. A second Job verifies the files and writes the
- * records, which the operator counts at the end.
+ * Reconciles an AerospikeRestore, in four steps. <ol><li>A first Job reads the backup's {@code manifest.json}, which describes its contents. <li>The operator checks that the Aerospike namespaces exist and have room. By default, they must also be empty. <li>A second Job verifies the files and writes the records. <li>The operator counts the records in the cluster. </ol>
  */
 final class RestorePolicy {
   private static final String CLUSTER_KEY = "clusterKey";
 
-  /** Longer than the lag of a cache, so that no other Job starts together with a trial. */
+  /**
+   * A restore with an open circuit breaker counts as in progress from this long before its next attempt. The time exceeds the lag of a cache, so that no other Job starts together with that attempt.
+   */
   private static final Duration BEFORE_TRIAL = Duration.ofSeconds(30);
 
   private final BackupResource.Restore restore;
@@ -73,7 +73,9 @@ final class RestorePolicy {
         && now.plus(BEFORE_TRIAL).isBefore(open.nextTrial());
   }
 
-  /** Returns whether a restore has written to a cluster, and neither it nor a later one ended. */
+  /**
+   * Returns whether a restore has written to the cluster without completing, and no other restore has completed since.
+   */
   static boolean hasLeftPartialData(
       BackupResource.Restore restore, ObservedCluster cluster, BackupObservation observed) {
     Instant started = restore.status().startTime().orElse(Instant.MIN);
@@ -97,7 +99,8 @@ final class RestorePolicy {
 
   BackupPlan plan() {
     if (restore.status().phase() == BackupPhase.COMPLETED) {
-      // An edit starts nothing, but GitOps tools wait until it is observed.
+      // Editing a completed restore starts nothing. But GitOps tools wait until observedGeneration
+      // is updated.
       BackupStatus status = restore.status().withGeneration(restore.metadata().generation());
       return job.done()
           .plan(new BackupResource.Restore(restore.metadata(), restore.spec(), status), observed);
@@ -204,7 +207,9 @@ final class RestorePolicy {
         : report(started);
   }
 
-  /** A repeated attempt finds its own records. It keeps them, and any that clients have written. */
+  /**
+   * Checks that a namespace can take the backup; empty if it can. A repeated attempt does not require an empty namespace, because it finds the records of the earlier attempt. It keeps those, and any that clients have written.
+   */
   private Optional<JobProgress> check(
       BackupSummary.Namespace namespace, StableCluster cluster, boolean repeated) {
     String name = namespace.name();
@@ -308,8 +313,7 @@ final class RestorePolicy {
   }
 
   /**
-   * The Job has counted acknowledged writes, which a node failure can lose. Other records could
-   * hide that loss, so any change of the cluster repeats the restore.
+   * Checks that the cluster has the restored records. The Job has counted acknowledged writes, but the failure of an Aerospike node can lose those, and other records could hide the loss in the total. The restore is therefore repeated if any node has joined or left.
    */
   private JobProgress count(JobResult.Restored restored, StableCluster cluster) {
     if (!job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()))) {
@@ -336,7 +340,9 @@ final class RestorePolicy {
     return result(restored);
   }
 
-  /** Records that the first attempt finds in an empty namespace can only be those of clients. */
+  /**
+   * Reports the completed restore with its counts and warnings. If the first attempt meets existing records in a namespace that was empty, clients must have written them.
+   */
   private JobProgress result(JobResult.Restored restored) {
     BackupSummary backup = restore.status().backup().orElseThrow();
     List<JobResult.RestoredNamespace> all = restored.namespaces();
@@ -422,7 +428,7 @@ final class RestorePolicy {
   }
 
   /**
-   * If the only attempt has ended before its first write, the next one checks for records again.
+   * Reports the progress. If the only attempt has ended before its first write, the status forgets it, so that the next attempt checks again that the namespaces are empty.
    */
   private BackupPlan report(JobProgress progress) {
     boolean untouched =

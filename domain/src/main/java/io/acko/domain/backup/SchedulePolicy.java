@@ -29,8 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reconciles an AerospikeBackupSchedule: creates its backups and applies its retention. The circuit
- * breaker covers only the retention, so a failure to delete never stops the backups.
+ * Reconciles an AerospikeBackupSchedule. It creates backups when they are due, and deletes old ones (the retention). The circuit breaker covers only the retention, so a failure to delete never stops new backups.
  */
 final class SchedulePolicy {
   /** The number of failed AerospikeBackups that are kept for diagnosis. */
@@ -132,7 +131,9 @@ final class SchedulePolicy {
         listed.kept());
   }
 
-  /** A selection is void after a spec change, which may have extended the retention. */
+  /**
+   * Returns the backups that were selected for deletion. A spec change discards the selection, because the user may now want to keep backups for longer.
+   */
   private List<BackupId> pending() {
     return schedule.status().observedGeneration() == schedule.metadata().generation()
         ? schedule.status().pendingDeletions()
@@ -239,7 +240,9 @@ final class SchedulePolicy {
     return observed.cron().apply(time).known().filter(next -> !next.isAfter(observed.now()));
   }
 
-  /** A time in the future comes from a wrong clock, and would stop the backups until then. */
+  /**
+   * Returns the last scheduled time, but no later than now. A time in the future comes from a wrong clock, and would stop the backups until then.
+   */
   private Optional<Instant> lastScheduleTime() {
     return schedule
         .status()
@@ -260,7 +263,9 @@ final class SchedulePolicy {
         schedule.spec().backup());
   }
 
-  /** An AerospikeBackup is deleted before its files, so that a completed one always has them. */
+  /**
+   * Returns the AerospikeBackups to delete: the expired ones and the older failed ones. The resource is deleted before its files, so that a completed AerospikeBackup always has its files.
+   */
   private Stream<BackupResource.Backup> obsolete(List<BackupId> deleted) {
     return Stream.concat(
         inPhase(BackupPhase.COMPLETED)
@@ -350,9 +355,7 @@ final class SchedulePolicy {
   }
 
   /**
-   * Returns the backup that the next one has to wait for. A backup that waits for a retry is
-   * replaced by the next one instead. A pod on a lost Kubernetes node can block its own backup for
-   * ever, but not the next ones.
+   * Returns the unfinished backup that the next backup has to wait for. Two kinds do not count. A backup that waits for a retry is replaced by the next one. A backup that waits for the pod of its previous Job could wait forever, if that pod's Kubernetes node is lost.
    */
   private Optional<BackupResource.Backup> unfinished() {
     return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING)

@@ -46,7 +46,9 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
     };
   }
 
-  /** A partition whose replicas are all on ignored pods would be scanned as empty. */
+  /**
+   * Returns the cluster, unless all replicas of a partition could be on unready pods that the safety checks ignore. A backup would read such a partition as empty.
+   */
   private static Reading<StableCluster> withAllPartitions(
       ObservedCluster observed, String key, Set<String> ignored) {
     List<String> pods =
@@ -73,7 +75,9 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
         .orElse(new Reading.Known<>(cluster));
   }
 
-  /** Returns the nodes, with an image that one of them runs. That of the spec may not exist. */
+  /**
+   * Returns the Aerospike nodes for a Job, with the image of a running pod. The image in the spec is not used, because it may not exist.
+   */
   JobTask.Servers servers() {
     ObjectNames names = observed.resource().names();
     List<JobTask.Node> nodes =
@@ -97,7 +101,9 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
     return namespacesOfNodes().flatMap(all -> Stream.ofNullable(all.get(namespace)));
   }
 
-  /** Returns the forecast for a restore. No server starts, so the time does not matter. */
+  /**
+   * Predicts whether the backup fits into a namespace. A restore starts no server, so the prediction does not depend on the current time.
+   */
   Reading<Assessment> restoring(
       String namespace, Load backup, RestoreSpec.ExistingRecords existing) {
     return ClusterCapacity.of(observed, pods, Instant.MAX)

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The newest backup of a schedule, while it is pending or running. Its retries can last for hours
- * before its phase is {@code Failed}, so the schedule reports earlier that it cannot run.
+ * The newest backup of a schedule, while it is pending or running.
+ *
+ * <p>A backup can be retried for hours before its phase becomes {@code Failed}. This class detects earlier that the backup cannot run, so that the schedule can report the problem.
  */
 record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
 
@@ -31,7 +32,9 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
         .map(backup -> new UnfinishedBackup(backup, observed.now()));
   }
 
-  /** Returns empty during a routine wait, and after a single quick failure. */
+  /**
+   * Returns why the backup cannot run. The result is empty during a routine wait, and after a single quick failure.
+   */
   Optional<Obstacle> obstacle() {
     String subject = "AerospikeBackup " + backup.metadata().name();
     boolean failing =
@@ -49,7 +52,9 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
     return Optional.empty();
   }
 
-  /** The status of a backup does not change while its Job cannot start, so no event arrives. */
+  /**
+   * Schedules a reconcile for the end of the grace period. The status of a backup does not change while its Job cannot start, so no event arrives.
+   */
   Requeue requeue() {
     return cannotStart() && now.isBefore(endOfGrace())
         ? Requeue.at(endOfGrace())

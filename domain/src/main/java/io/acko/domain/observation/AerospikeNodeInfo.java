@@ -42,7 +42,9 @@ public record AerospikeNodeInfo(
                 .orElse(new Reading.Known<>(0L)));
   }
 
-  /** Returns the request that the server has. A hold that is confirmed is no longer a request. */
+  /**
+   * Returns the request to speed up or hold (pause) migrations that is set on this server. Once the pod's migration agent has confirmed a hold, the result is empty; see {@link #holdsMigrations}.
+   */
   public Optional<MigrationRequest> migrationRequest() {
     return MigrationRequest.in(service.config());
   }

@@ -35,7 +35,9 @@ public sealed interface BackupResource {
     };
   }
 
-  /** Returns whether it is the copy of a resource, which does not run and has not really failed. */
+  /**
+   * Returns whether this resource was refused because it is a copy of one that may already have run. Such a copy has the phase Failed, although none of its Jobs has failed.
+   */
   default boolean isCopy() {
     return attempts()
         .breaker()

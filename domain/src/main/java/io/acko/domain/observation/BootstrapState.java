@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The progress of {@code spec.bootstrap}, as the condition {@code Bootstrapped} reports it.
+ * The progress of a bootstrap, which restores a backup into a new cluster ({@code spec.bootstrap}). The condition {@code Bootstrapped} reports this state.
  *
- * <p>A bootstrap is unfinished unless something proves that it has ended. A lost status or a stale
- * cache can therefore delay readiness, but cannot make an empty cluster Ready (ADR 0084).
+ * <p>The operator treats a bootstrap as unfinished until it has proof that the bootstrap has ended. A lost status or a stale cache can therefore delay readiness, but cannot make an empty cluster Ready (ADR 0084).
  */
 public record BootstrapState(Stage stage, String reason, String message) {
 
@@ -152,7 +151,8 @@ public record BootstrapState(Stage stage, String reason, String message) {
                   SKIP,
                   cluster.uid().text()));
     }
-    // The trials go on, but the cluster has no data and most likely needs a person.
+    // The restore is still retried. It is reported as failed anyway, because the cluster has no
+    // data and the user most likely has to act.
     if (status.filter(one -> one.attempts().breaker().opening().isPresent()).isPresent()) {
       return new BootstrapState(
           Stage.FAILED, "BootstrapFailed", name + " keeps failing and is being retried" + detail);

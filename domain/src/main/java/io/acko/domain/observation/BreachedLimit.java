@@ -4,8 +4,7 @@ import io.acko.domain.status.Reason;
 import java.util.Optional;
 
 /**
- * A stop-writes limit that a namespace has reached on one node. The server checks these limits
- * every ten seconds, so {@code stop_writes} follows later.
+ * A storage or memory limit that an Aerospike namespace has reached on one node, and at which the server stops accepting writes. The server checks these limits only every ten seconds, so its statistic {@code stop_writes} may still be false.
  *
  * @param figure the usage and the limit, as a clause
  */

@@ -119,7 +119,9 @@ public record ClusterResource(
         other);
   }
 
-  /** Returns the settings of a rack. A removed one has those last applied, or else the defaults. */
+  /**
+   * Returns the settings of a rack. A rack that the user has removed from the spec keeps its last applied settings, or gets the defaults if none are recorded.
+   */
   public Rack rack(int id) {
     return spec.rack(id)
         .or(
@@ -160,8 +162,9 @@ public record ClusterResource(
   }
 
   /**
-   * Returns how long a Kubernetes node must be lost before its pod is replaced. The replacement can
-   * delete PVCs, so an edit that removes or lengthens the time counts even if it is not accepted.
+   * Returns how long a Kubernetes node must be lost before its pod is replaced.
+   *
+   * <p>If the user removes or lengthens this time, the edit takes effect even while the rest of the new spec is not accepted. The reason is that a replacement can delete PVCs.
    */
   public Optional<Duration> replaceLostPodsAfter() {
     Optional<Duration> written = LifecycleSettings.in(rawSpec).replaceLostPodsAfter();
@@ -283,8 +286,7 @@ public record ClusterResource(
   }
 
   /**
-   * ACKO stores the applied spec without the template's values, and this operator with them.
-   * Without the merge, every pod would be outdated after a takeover.
+   * Merges the template's values into an applied spec that the Go operator has stored. The Go operator stores that spec without these values, and this operator stores it with them. Without the merge, every pod would look outdated after a takeover.
    */
   private ClusterStatus withTemplateDefaults(ClusterStatus stored) {
     return stored

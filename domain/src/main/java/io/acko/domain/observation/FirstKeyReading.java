@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first of the consecutive observations in which the same pods reported the same cluster key,
- * with or without migrations. It lets the stability window overlap with them (ADR 0018).
+ * Records since when all pods have reported their current cluster key. The cluster key is an identifier that the Aerospike nodes agree on, and that changes whenever a node joins or leaves.
  *
- * <p>It is not persisted, because that would cost a status write for each key. A new operator
- * process starts with its own first observation.
+ * <p>Before the operator disrupts a pod, the key must have stayed the same for some time, the stability window. This record lets that time start while migrations are still running, instead of after them (ADR 0018).
+ *
+ * <p>The record is kept only in memory, because storing it would cost a status write for each new key. A restarted operator counts from its own first observation.
  *
  * @param at when the Aerospike nodes had answered
  */
@@ -41,7 +41,9 @@ public record FirstKeyReading(String clusterKey, List<Uid> pods, Instant at) {
                     .orElseGet(() -> new FirstKeyReading(key, pods, now)));
   }
 
-  /** A crashing sidecar is Ready between its crashes, so each crash starts the window again. */
+  /**
+   * Returns the cluster key of a pod; empty if the pod is failing or is not a member of an intact cluster. A pod with a crashing sidecar is Ready between the crashes, so each crash has to restart the stability window.
+   */
   private static Optional<String> key(ObservedCluster observed, ObservedPod pod) {
     Reading<AerospikeNodeInfo> node = observed.node(pod.name());
     return node.known()

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  *   <li>A PDB would count the pod as healthy, or allow no eviction because a Job has no scale.
  *   <li>An anti-affinity or a spread constraint of the database pods would count the pod.
  * </ul>
+ *
+ * <p>A preflight pod is a short-lived pod that tests a change before any database pod is restarted.
  */
 public final class InheritedLabels {
 
@@ -70,12 +72,13 @@ public final class InheritedLabels {
     SortedMap<String, String> labels = new TreeMap<>(spec.pod().metadata().labelsToPassOn());
     Optional<List<JsonObject>> objects = selectors(unwatched);
     if (objects.isEmpty()) {
-      labels.clear(); // Any of them may be selected.
+      labels.clear(); // An unknown selector could match any label.
     }
 
     List<JsonObject> selectors = new ArrayList<>(objects.orElse(List.of()));
     placed.stream().flatMap(InheritedLabels::placementSelectors).forEach(selectors::add);
-    // Without one label, the pod can match a selector that requires the absence of that label.
+    // Removing a label can make the pod match a selector that requires the absence of that label.
+    // So repeat until nothing changes.
     boolean hasChanged = true;
     while (hasChanged) {
       hasChanged = labels.keySet().removeAll(selectedKeys(selectors, labels, own));

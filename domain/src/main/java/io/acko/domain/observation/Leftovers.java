@@ -6,7 +6,9 @@ import io.acko.domain.spec.ObjectRef;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes objects that keep their name in use until Kubernetes has deleted them. */
+/**
+ * Explains why the operator must wait before it creates an object: an earlier object still has the same name, and Kubernetes has not finished deleting it.
+ */
 public final class Leftovers {
 
   private Leftovers() {}

@@ -36,7 +36,9 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   /** The default of {@code nsup-hist-period}. */
   private static final Duration MAX_HISTOGRAM_AGE = Duration.ofHours(1);
 
-  /** Operations that delete a record, also in a background query, count as its last bin. */
+  /**
+   * The statistics that count deleted records. If an operation deletes a record, also in a background query, the server counts it in {@code deleted_last_bin}.
+   */
   private static final List<String> DELETES =
       List.of(
           "client_delete_success",

@@ -41,7 +41,9 @@ public record NodeInfoQuery(int size) {
   private static final InfoCommand<InfoFields> NETWORK_CONFIG =
       InfoCommands.getConfig(new GetConfigContext.Network());
 
-  /** Limits the memory per namespace. The server lists the sets of its file first. */
+  /**
+   * The most sets per namespace whose configuration is kept, which limits the operator's memory use. The server first lists the sets that its configuration file names.
+   */
   private static final int MAX_SET_CONFIGS = 32;
 
   /** Returns the first request. */

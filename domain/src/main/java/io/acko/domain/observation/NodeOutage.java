@@ -52,7 +52,9 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
         .map(node -> new NodeOutage(pod, node, List.copyOf(byPvc.keySet())));
   }
 
-  /** Kubernetes marks every pod of a failed node as not ready, so a ready pod needs no read. */
+  /**
+   * Returns whether an outage could affect this pod. Kubernetes marks every pod of a failed Kubernetes node as not ready, so the operator need not read the Node of a ready pod.
+   */
   static boolean mayAffect(ObservedPod pod) {
     return !pod.ready() || pod.terminating();
   }

@@ -204,7 +204,9 @@ public record ObservedCluster(
     return with(kubernetes.withUnwatched(read));
   }
 
-  /** Adds the info responses, which also show which unready servers are joining. */
+  /**
+   * Adds the info responses of the servers. A server that is not ready but reports a partition map is marked as joining.
+   */
   public ObservedCluster withNodes(SortedMap<String, Reading<AerospikeNodeInfo>> responses) {
     List<ObservedPod> pods =
         pods().stream()
@@ -261,7 +263,9 @@ public record ObservedCluster(
     return new ObservedCluster(resource, other, aerospike);
   }
 
-  /** Adds the members whose eviction the watch has shown. */
+  /**
+   * Adds the database pods that the watch has seen being evicted.
+   */
   public ObservedCluster withEvictedPods(Set<Uid> uids) {
     return with(kubernetes.withEvictedPods(uids));
   }

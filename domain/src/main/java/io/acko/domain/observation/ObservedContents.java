@@ -8,14 +8,12 @@ import java.util.SortedMap;
  *
  * @param inMemory whether the storage engine is {@code memory}
  * @param indexBytes the primary, set and secondary indexes
- * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last nsup cycle
- * @param histogramWithoutTtls the records in a TTL histogram of the last hour; 0 if it found a TTL,
- *     or if the namespace or a set has a {@code default-ttl}
+ * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last run of nsup, the server task that expires and evicts records
+ * @param histogramWithoutTtls the number of records in the server's TTL histogram, if that is at most an hour old and shows no record with a TTL. It is 0 otherwise, and also if the namespace or a set has a {@code default-ttl}
  * @param deletes the deleted records of which this node was the master
  * @param evictions the evicted records, with replicas
  * @param truncated whether the namespace or one of its sets was truncated
- * @param bytesSinceTruncation the bytes that the truncated sets, or the truncated namespace, have
- *     again
+ * @param bytesSinceTruncation the bytes that the truncated sets, or the truncated namespace, hold now
  */
 public record ObservedContents(
     boolean inMemory,
@@ -27,6 +25,8 @@ public record ObservedContents(
     boolean truncated,
     long bytesSinceTruncation,
     SortedMap<String, SetUsage> sets) {
-  /** The records of a set on the node, and its quotas, of which 0 is none. */
+  /**
+   * The usage of an Aerospike set on the node, and its quotas. A quota of 0 means no limit.
+   */
   public record SetUsage(long records, long dataBytes, long recordQuota, long byteQuota) {}
 }

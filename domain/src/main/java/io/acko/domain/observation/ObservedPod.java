@@ -20,8 +20,8 @@ import java.util.Set;
  * @param forceDeleted whether it is terminating without a grace period, so that only a finalizer
  *     keeps it
  * @param volumes the progress of volume initialization; absent if the pod starts without it
- * @param refill absent if the pod has no init container for a refill
- * @param migrationHold the annotation {@link ObjectNames#MIGRATION_HOLD}
+ * @param refill the state of the init container that empties the storage, so that the other replicas refill it; absent if the pod has no such container
+ * @param migrationHold how long migrations may be paused while a pod is away, from the annotation {@link ObjectNames#MIGRATION_HOLD}
  */
 public record ObservedPod(
     String name,
@@ -201,8 +201,7 @@ public record ObservedPod(
   }
 
   /**
-   * Returns the problem, including a failed mount. The kubelet reports that only in events, but it
-   * assigns the pod IP only after it has mounted the volumes.
+   * Returns the pod's problem, including a volume that cannot be mounted. The kubelet reports a failed mount only in Events. But it assigns the pod IP only after mounting, so a scheduled pod that stays without an IP is assumed to have this problem.
    */
   public Optional<PodProblem> problemAt(Instant now) {
     return containers
@@ -217,8 +216,7 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether the pod has a problem other than an earlier failure of a server that runs
-   * again.
+   * Returns whether the pod has a current problem. An earlier crash of the server does not count if the server is running again.
    */
   public boolean isFailing() {
     boolean runsAgain = server() == ServerContainerState.RUNNING;
@@ -270,7 +268,9 @@ public record ObservedPod(
     return (server() == ServerContainerState.RUNNING || server().isServing()) && !terminating;
   }
 
-  /** Returns this pod with an unready server classified by whether it has a partition map. */
+  /**
+   * Returns a copy in which a started but unready server is JOINING if it has reported a partition map, and RUNNING otherwise.
+   */
   ObservedPod withPartitionMap(boolean reported) {
     ServerContainerState state =
         reported ? ServerContainerState.JOINING : ServerContainerState.RUNNING;

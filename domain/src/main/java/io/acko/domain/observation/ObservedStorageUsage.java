@@ -42,9 +42,7 @@ public record ObservedStorageUsage(
   static final long BLOCK_BYTES = 8L << 20;
 
   /**
-   * Returns whether a file, device or stripe has at most this many blocks left for writes. With
-   * none, client writes and migrations fail as soon as their open block is full, whatever {@code
-   * stop_writes} says.
+   * Returns whether any file, device or memory stripe has at most this many free blocks for writes. When none is left, client writes and migrations fail as soon as the current block is full, even if {@code stop_writes} is false.
    */
   public boolean hasAtMostWritableBlocks(int count) {
     return freeBlocks.stream().anyMatch(free -> free - reservedBlocks() <= count);
@@ -92,7 +90,9 @@ public record ObservedStorageUsage(
     return Math.max(0, total - BLOCK_BYTES * freeBlocks.stream().mapToLong(Long::longValue).sum());
   }
 
-  /** Returns whether a cutoff is stored, which keeps evicted records out of a cold start. */
+  /**
+   * Returns whether the server has stored the expiration time up to which it has evicted records. At its next start, it then does not load those records from disk again.
+   */
   public boolean hasEvictionCutoff() {
     return evictionCutoff.isAfter(NodeInfoParser.SERVER_EPOCH);
   }

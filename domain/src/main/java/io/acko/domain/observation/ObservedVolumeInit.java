@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The volume initialization state of a pod whose server waits for the operator.
+ * The progress of erasing a pod's new or reused volumes. The pod's init containers wait for a command from the operator, erase the volumes that need it, and only then let the server start.
  *
  * @param marker the marker of its StatefulSet's PVCs
  * @param command the command for its init containers; empty until one is set

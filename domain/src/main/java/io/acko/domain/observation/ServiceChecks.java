@@ -29,16 +29,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds each way in which one node, or one namespace on it, refuses requests or drops records
- * because of its own state or configuration (servers 8.0 and 8.1).
+ * Checks whether an Aerospike node, or one namespace on it, refuses client requests or drops records because of its own state or configuration (servers 8.0 and 8.1). Examples are full storage and too many connections. Each finding is a {@link ServiceFault}.
  */
 final class ServiceChecks {
-  /** How long a fault outlasts its evidence, so that an intermittent one is reported once. */
+  /**
+   * How long a fault is still reported after it was last seen, so that an intermittent fault is reported only once.
+   */
   private static final Duration HOLD = Duration.ofMinutes(5);
 
   private static final int CONNECTIONS_WARNING_PERCENT = 80;
 
-  /** A fault of the connections ends at once this many percentage points below its start. */
+  /**
+   * A fault about too many connections ends immediately when the usage falls this many percentage points below the threshold that raised it.
+   */
   private static final int CONNECTIONS_HYSTERESIS = 5;
 
   /** Any busy cluster has a few collisions on a key, and clients repeat those requests. */
@@ -175,10 +178,11 @@ final class ServiceChecks {
   }
 
   /**
-   * No statistic has the room left in open blocks, so only failed writes show that they are full.
+   * Checks for a lack of free storage blocks. No statistic shows the room in the blocks that the server is currently filling, so only failed writes prove that those are full too.
    */
   private void freeBlocks(ObservedStorageUsage storage) {
-    // Clients fill a single block that defragmentation has freed within moments.
+    // One free block does not end the fault: when defragmentation frees a single block, clients
+    // fill it within moments.
     if (!faults.isEmpty() || !storage.hasAtMostWritableBlocks(1)) {
       return;
     }
@@ -245,7 +249,9 @@ final class ServiceChecks {
     }
   }
 
-  /** The server counts a refused TTL together with errors such as "key exists". */
+  /**
+   * Checks whether the server refuses writes with a TTL because {@code nsup-period} is 0. The server counts these together with errors such as "key exists", so the cause has to be inferred.
+   */
   private void ttls(ObservedNamespace state) {
     if (value(WRITE_ERRORS) == 0
         || !config.has(section, "nsup-period", "0")
@@ -324,7 +330,9 @@ final class ServiceChecks {
     }
   }
 
-  /** Reports a state that the server itself keeps. */
+  /**
+   * Reports a fault that the server shows for as long as it lasts, so that the operator need not remember it.
+   */
   private void add(Reason reason, String figure) {
     faults.add(new ServiceFault(reason, pod, namespace, figure, reason.action(), now));
   }

@@ -13,10 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The faults of all servers of a cluster, and the readings from which their counters rise.
+ * The ways in which the servers of a cluster currently refuse client requests or drop records.
  *
- * <p>It is not persisted, because counters would cost a status write per reading. A new operator
- * process continues the faults that the status has.
+ * <p>Many faults show only as a rising error counter. This state therefore also keeps the last response of each server, to compare it with the next one.
+ *
+ * <p>The state is kept only in memory, because storing counters would cost a status write for each reading. A restarted operator starts with the faults that the status lists.
  *
  * @param readings the last response of each pod
  * @param isSteady whether all pods were ready and formed a stable cluster
@@ -71,7 +72,9 @@ public record ServiceState(
         .findFirst();
   }
 
-  /** A fault is not known to have ended on a pod that does not respond. */
+  /**
+   * Returns the earlier faults of a pod that does not respond. They are kept, because nothing shows that they have ended.
+   */
   private List<ServiceFault> ofSilentPod(ClusterStatus status, String pod, Instant now) {
     if (readings.containsKey(pod)) {
       return faults.stream().filter(fault -> fault.pod().equals(pod)).toList();

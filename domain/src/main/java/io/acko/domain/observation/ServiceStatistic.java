@@ -2,7 +2,9 @@ package io.acko.domain.observation;
 
 import java.util.List;
 
-/** The statistics that show whether a server serves. Each is the sum of some of the server's. */
+/**
+ * The statistics that show whether a server is handling its clients' requests. Most constants are the sum of the server statistics that they list.
+ */
 public enum ServiceStatistic {
   CONNECTIONS("client_connections"),
   LONG_QUERIES("long_queries_active"),

@@ -6,15 +6,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The ways in which a server aborts because of its volumes, their content or the limits of its
- * Kubernetes node, by its CRITICAL log line (server 8.1.2). The action of each reason is the cure.
- * None follows from the spec alone.
+ * Recognizes why a server has aborted, from the CRITICAL line in its log (server 8.1.2).
+ *
+ * <p>It covers the failures that are caused by the volumes, the data on them, or the limits of the Kubernetes node. The spec alone causes none of them. Each failure maps to a {@link Reason}, whose action says how to fix it.
  */
 public final class StartFailures {
   private static final String DRIVER = "drv[_-]\\w+";
   private static final String FILES = DRIVER + "|smd|udf|as";
 
-  /** The first match counts, because a failed write also names its error. */
+  /**
+   * The first matching row is used. The order matters, because the log line of a failed write also names the more specific error, such as a full volume.
+   */
   private static final List<Row> TABLE =
       List.of(
           row(Reason.VOLUME_OUT_OF_SPACE, FILES, "No space left|quota exceeded|errno (28|122)\\b"),

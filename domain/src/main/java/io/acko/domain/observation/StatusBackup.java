@@ -23,11 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Copies the template snapshot, the on-demand operation and the end of the bootstrap to annotations
- * of the ConfigMaps, and restores them if the status lacks them (ADR 0072). Without the copies,
- * losing the status would apply the current template, and repeat the operation and the bootstrap.
+ * Keeps copies of three parts of a cluster's status in annotations of its ConfigMaps, and restores them if the status is lost (ADR 0072). <ul><li>The template snapshot. Without it, the operator would apply the current template. <li>The state of the on-demand operation. Without it, the operation would run again. <li>The end of the bootstrap. Without it, the initial restore would run again. </ul>
  *
- * <p>No pod is restarted before the ConfigMaps are written, so a copy is never too late.
+ * <p>The operator writes the ConfigMaps before it restarts any pod, so the copies exist in time.
  */
 public final class StatusBackup {
   /** ConfigMap annotation: the template snapshot from which the ConfigMap was built. */
@@ -64,7 +62,9 @@ public final class StatusBackup {
         .build();
   }
 
-  /** An adopted ConfigMap may be a copy, and the data of its cluster may be gone. */
+  /**
+   * Returns whether a ConfigMap records that the bootstrap of this cluster has ended. The UID must match, because the ConfigMap may come from an earlier cluster whose data is gone.
+   */
   static boolean hasBootstrapEnded(ObservedCluster observed) {
     return values(observed, BOOTSTRAP_ENDED).anyMatch(observed.resource().uid().text()::equals);
   }
@@ -80,8 +80,7 @@ public final class StatusBackup {
   }
 
   /**
-   * A status rightly lacks an operation that its last valid spec does not have. Restoring that one
-   * would cancel it again in every reconcile while the circuit breaker is open.
+   * Returns the copy of an operation that the status has lost. If the last valid spec does not have the operation, the status is right to lack it, and the copy is ignored. Otherwise every reconcile would restore and cancel the operation again while the circuit breaker is open.
    */
   private static Optional<OperationState> lostOperation(ObservedCluster observed) {
     Optional<JsonObject> lastValid = observed.resource().status().lastValidSpec();
@@ -93,7 +92,9 @@ public final class StatusBackup {
                         .anyMatch(one -> one.text("id").equals(Optional.of(copy.id()))));
   }
 
-  /** A restarted pod has a new UID, so the copy needs no write after each pod. */
+  /**
+   * Keeps the existing copy while the same operation is in progress. The copy needs no update after each pod, because a pod's new UID already shows that the pod has restarted.
+   */
   private static OperationState withoutProgress(ObservedCluster observed, OperationState now) {
     return operation(observed)
         .filter(copy -> now.isInProgress() && copy.isInProgress() && pods(copy).equals(pods(now)))

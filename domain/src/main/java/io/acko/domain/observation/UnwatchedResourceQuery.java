@@ -25,8 +25,7 @@ import java.util.TreeSet;
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  * @param healthOf the Kubernetes nodes whose health is needed
  * @param scheduling present if it must be known whether a pod could be scheduled
- * @param selectorsOf the kinds, PDB or Service, of which the selectors of all objects in the
- *     Kubernetes namespace are needed
+ * @param selectorsOf the kinds (PDB, Service) to list in the Kubernetes namespace, in order to read their selectors
  */
 @Provisional
 public record UnwatchedResourceQuery(
@@ -81,9 +80,7 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * Returns the query for a cluster: its desired or last applied Prometheus objects, the node
-   * addresses that its pods may advertise, and the scheduling options of pods that may have lost a
-   * local volume. The nodes of unready pods are read in every mode.
+   * Returns the query for a cluster. It covers: <ul><li>the Prometheus objects of the desired and the last applied spec, <li>the addresses of Kubernetes nodes, if the pods advertise them, <li>where pods that may have lost a local volume could run, <li>the health of the Kubernetes nodes of unready pods, even if the cluster is paused or being deleted. </ul>
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
@@ -131,8 +128,7 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * The status remembers the zones, so an idle cluster reads nothing, unless it waits for a second
-   * machine.
+   * Returns whether the zones of the Kubernetes nodes must be read. The status remembers them, so they are read only if a server runs on a new Kubernetes node, or while all pods share a single one.
    */
   private static boolean needsZones(ObservedCluster cluster) {
     Set<String> known =

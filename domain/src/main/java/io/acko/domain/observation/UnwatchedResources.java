@@ -108,7 +108,9 @@ public record UnwatchedResources(
         Optional.empty());
   }
 
-  /** Returns the result of a lookup, which is unclear if there was none. */
+  /**
+   * Returns the result of a lookup. An object that was not queried counts as a failed lookup.
+   */
   public ObjectLookup of(ObjectRef ref) {
     return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
   }

@@ -10,8 +10,7 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.RestoreSpec;
 
 /**
- * Writes the configuration files of absctl. They replace its arguments, among which an Azure key
- * would have to be.
+ * Writes the configuration files of absctl, Aerospike's tool for backup and restore. The Jobs use files instead of command-line arguments, so that an Azure account key never appears on a command line.
  */
 final class AbsctlConfig {
   static final String DEFAULT_REGION = "us-east-1";

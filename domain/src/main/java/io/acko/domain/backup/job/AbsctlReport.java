@@ -6,10 +6,14 @@ import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/** The counts in the last log line of one run of absctl. */
+/**
+ * The numbers of records, indexes and other items that absctl, Aerospike's tool for backup and restore, reports in its last log line.
+ */
 record AbsctlReport(JsonObject fields) {
 
-  /** The runs of absctl for a namespace. Each names a directory of the plan and of the facts. */
+  /**
+   * The purposes for which a Job runs absctl. Each has a directory below {@code plan/} for its configuration, and one below {@code facts/} for its output.
+   */
   enum Run {
     BACKUP("backup", "files-written", "bytes-written", "s-index-read"),
     VALIDATION("validation", "s-index-read"),

@@ -9,7 +9,9 @@ import io.acko.domain.spec.RelativePath;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A UDF or an index in an {@code .asb} file. Each character of its fields is one byte. */
+/**
+ * The definition of a user-defined function (UDF) or a secondary index in an Aerospike backup file ({@code .asb}). In its strings, each character stands for one byte of the file.
+ */
 sealed interface AsbDefinition {
 
   /** Describes why the restore of a namespace must not use this; empty if it may. */

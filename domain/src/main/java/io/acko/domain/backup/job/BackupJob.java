@@ -9,7 +9,7 @@ import io.acko.domain.spec.Uid;
  * Everything from which {@link JobManifest} builds a Job.
  *
  * @param name the name of the Job; at most 63 characters
- * @param operatorImage the image of the containers that decide
+ * @param operatorImage the operator's image, which the {@link JobStep} containers run
  * @param openShift whether admission assigns the user and group IDs
  */
 public record BackupJob(
@@ -30,6 +30,8 @@ public record BackupJob(
     return "acko:" + version;
   }
 
-  /** The {@code acko.io/v1alpha1} resource that controls the Job. The CLI has an empty kind. */
+  /**
+   * The {@code acko.io/v1alpha1} resource that controls the Job. The kind is empty if the CLI has started the Job.
+   */
   public record Owner(String kind, String name, Uid uid) {}
 }

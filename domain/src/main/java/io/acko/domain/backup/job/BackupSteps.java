@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What the Job of a backup decides before and after absctl has run. */
+/**
+ * The two decisions inside a backup Job. Before Aerospike's backup tool absctl runs, {@link #plan} chooses the directory and configures the tool. Afterwards, {@link #judge} checks whether the backup is complete.
+ */
 final class BackupSteps {
   /** How {@code back-up.sh} notes a bin in the sample that absctl could not read. */
   private static final String NIL_BIN = "- N";
@@ -60,7 +62,9 @@ final class BackupSteps {
     return JobPlan.next(plan);
   }
 
-  /** absctl can exit with 0 after it skipped an unreadable file, so the counts decide. */
+  /**
+   * Decides whether the backup is complete, by comparing what absctl wrote with what it could read back. The exit code is not enough, because absctl can exit with 0 after it has skipped an unreadable file.
+   */
   JobPlan judge() {
     List<BackupData.Namespace> namespaces = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
@@ -154,7 +158,9 @@ final class BackupSteps {
             .formatted(dropped, namespace));
   }
 
-  /** A client chooses the names of UDFs, and absctl cannot leave a single one out. */
+  /**
+   * Warns about a user-defined function (UDF) whose name a restore would refuse. A client chooses the names of UDFs, and absctl cannot leave a single one out.
+   */
   private Optional<String> udfWarning() {
     return UDF_NAME
         .matcher(facts.text("udfs"))

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the scripts of a Job have observed.
+ * The input of a {@link JobStep}. The shell scripts in the earlier containers of a Job write what they observe, such as the list of backup files, into the directory {@code facts/}. This record holds those files.
  *
  * @param files the text of each file by its path below {@code facts/}
  */
@@ -22,7 +22,9 @@ record JobFacts(Map<String, String> files) {
     return text(path).lines().toList();
   }
 
-  /** A manifest that was listed but could not be copied has no text, so it is unreadable. */
+  /**
+   * Returns the files of the backup store. A manifest that was listed but could not be downloaded gets an empty text, and so counts as unreadable.
+   */
   StoreContents store() {
     if (!files.containsKey("listing")) {
       throw new IllegalStateException("The store was not listed");

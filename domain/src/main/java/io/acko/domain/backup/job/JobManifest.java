@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 /**
  * Builds a Job that accesses a backup store. Its containers run one after the other, and the Job
  * never retries: each attempt is a new Job (ADR 0082).
+ *
+ * <p>A store is the bucket, Azure container or PVC that holds the backups.
  */
 public final class JobManifest {
   /** The only container that writes records. */
@@ -237,7 +239,9 @@ public final class JobManifest {
         String.join(" ", namespaces));
   }
 
-  /** The image's own entrypoint has the options that fit the JVM to the memory limit. */
+  /**
+   * Builds a container that runs a step in the operator's image. It sets only the arguments. The image's own entrypoint has the options that fit the JVM to the memory limit.
+   */
   private JsonObject decide(JobStep step) {
     String directory =
         switch (job.destination()) {

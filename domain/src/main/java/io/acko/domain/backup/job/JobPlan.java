@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a {@link JobStep} has decided.
+ * The output of a {@link JobStep}: either instructions for the later containers of the Job, or the Job's result.
  *
  * @param files the instructions for the later containers, by their path below {@code plan/}
  * @param report the termination message; empty unless the Job ends with this step
@@ -45,7 +45,9 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
     return of(new StoreDecisions.Decision(List.of(), result));
   }
 
-  /** A result that needs changes is reported only by the container that has made them. */
+  /**
+   * Converts a decision into a plan. If the store must be changed first, this step does not report the result. The later container that makes the changes reports it.
+   */
   static JobPlan of(StoreDecisions.Decision decision) {
     String report = JobReport.text(decision.result());
     if (decision.result() instanceof JobResult.Failed) {

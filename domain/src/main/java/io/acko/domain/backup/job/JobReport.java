@@ -19,11 +19,9 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * A result as the termination message of a container. A success is JSON. A failure is its reason, a
- * space and its message, which a shell script can write too.
+ * Writes and parses the termination message with which a Job's container passes its {@link JobResult} to the operator. A success is JSON. A failure has the form {@code REASON MESSAGE}, which a shell script can write too.
  *
- * <p>The kubelet divides 12 KiB equally among the containers of a pod, and cuts each message to its
- * share. The limits here leave room for two injected containers.
+ * <p>The kubelet divides 12 KiB equally among the containers of a pod, and cuts each message to its share. The size limits in this class still fit if two more containers are injected into the pod.
  */
 public final class JobReport {
   static final int MAX_LISTED = 18;

@@ -21,7 +21,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * What the containers of the operator's image are told about their Job.
+ * Describes the task of a Job to its {@link JobStep} containers. They receive it as JSON in an environment variable.
  *
  * @param ownerUid the UID of the resource that has started the Job
  */
@@ -32,7 +32,7 @@ public record JobRequest(
   public static final String VARIABLE = "REQUEST";
 
   /**
-   * Increase it when an image of the previous version would misread the request, the facts or the
+   * The version of the data format. Increase it when an image of the previous version would misread the request, the facts or the
    * plan. The CLI and the image that it runs can have different versions.
    */
   private static final int FORMAT = 1;

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The files of asbackup or absctl, which have no manifest: in the source, or one directory down.
+ * A backup that was made without the operator, directly with Aerospike's tools asbackup or absctl. It has no {@code manifest.json}. Its files are in the source directory of the restore, or in the direct subdirectories.
  */
 record PlainBackup(List<Files> namespaces) {
   private static final Pattern HEADER = Pattern.compile("Version [^\n]*\n# namespace ([^\n]+)");

@@ -20,7 +20,9 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/** What the Job of a restore decides before and after absctl has run. */
+/**
+ * The two decisions inside a restore Job. Before Aerospike's restore tool absctl runs, {@link #plan} verifies the backup and configures the tool. Afterwards, {@link #judge()} checks that every record is accounted for.
+ */
 final class RestoreSteps {
   private final JobRequest request;
   private final JobTask.Restore task;
@@ -99,8 +101,7 @@ final class RestoreSteps {
   }
 
   /**
-   * Adds the runs of absctl that write. It gets the definitions only as a checked copy, so a file
-   * that is replaced in the store after the check cannot inject a command either.
+   * Adds the runs of absctl that write to the cluster. absctl reads the UDF and index definitions from a checked copy, and not from the store. An attacker who replaces a file after the check therefore cannot inject an info command.
    */
   private JobPlan withRestores(
       Map<String, String> start, List<Files> selected, AbsctlConfig absctl) {
@@ -220,7 +221,9 @@ final class RestoreSteps {
     return missingDefinitions(expected);
   }
 
-  /** Only the heads of some files were searched, but the expected counts cover all files. */
+  /**
+   * Fails if not all UDFs and indexes were restored. The Job has searched only the start of some files for them, whereas the expected counts cover all files.
+   */
   private Optional<JobResult> missingDefinitions(Expected expected) {
     Contents restored =
         AbsctlReport.of(facts, Run.DEFINITIONS, expected.namespace())

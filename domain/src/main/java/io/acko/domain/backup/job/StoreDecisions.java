@@ -29,7 +29,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides what a Job does to a store, and what it reports. It is a pure function. */
+/**
+ * Decides which files a Job writes to or deletes from a backup store, and which result the Job reports. A store is the bucket, Azure container or PVC that holds the backups. This class works on a listing of the store, and does no I/O itself.
+ */
 public final class StoreDecisions {
 
   private static final int LINE_LENGTH = 8;
@@ -55,8 +57,7 @@ public final class StoreDecisions {
   }
 
   /**
-   * Returns the removal of the owner's earlier failed attempts. A backup goes on if that fails. It
-   * reads no manifest.
+   * Returns the operations that remove the directories of the owner's earlier failed attempts. The backup continues even if a removal fails. This method needs only the names of the files, and no manifest.
    *
    * @param owner as in {@link StoreLayout#ownerFile}
    */
@@ -109,7 +110,9 @@ public final class StoreDecisions {
         .build();
   }
 
-  /** A variable can hold a password, and more people may read the store than the spec. */
+  /**
+   * Removes the values of environment variables from the copy of the spec. A variable can hold a password, and more people may read the store than the spec.
+   */
   static JsonValue withoutEnvValues(String field, JsonValue value) {
     if (value instanceof JsonArray list) {
       return JsonArray.of(list.items().stream().map(one -> withoutEnvValues(field, one)).toList());
@@ -122,7 +125,9 @@ public final class StoreDecisions {
     return value;
   }
 
-  /** Finds the backup to restore. There is no backup only if no cluster has one in the store. */
+  /**
+   * Finds the backup to restore. The result is {@code NoBackup} only if the store has no backup of any cluster.
+   */
   public JobResult find(JobTask.Find task) {
     if (task.backup().isPresent()) {
       return find(task.backup().get(), List.of());

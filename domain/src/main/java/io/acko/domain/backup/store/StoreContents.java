@@ -10,6 +10,8 @@ import java.util.TreeMap;
 /**
  * What a successful listing of a store has found.
  *
+ * <p>A store is the bucket, Azure container or PVC that holds the backups.
+ *
  * @param files the text of each file by its path below the prefix, such as {@code
  *     ID/manifest.json}. Only the text of a manifest is read; that of other files may be empty.
  *     Data files need not be listed.

@@ -5,6 +5,8 @@ import io.acko.domain.spec.BackupId;
 /**
  * A change to a store. Paths are relative to its prefix. The operations of a list must be performed
  * in order, and none after one has failed.
+ *
+ * <p>A store is the bucket, Azure container or PVC that holds the backups.
  */
 public sealed interface StoreOperation {
 
