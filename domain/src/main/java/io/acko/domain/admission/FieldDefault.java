@@ -28,7 +28,7 @@ record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
     return unset && !storedWithout ? put(object, List.of(path.split("\\."))) : object;
   }
 
-  /** As in ACKO, zero and the empty string count as unset. */
+  /** As in the Go operator, zero and the empty string count as unset. */
   private boolean isUnset(JsonObject object) {
     return FieldPath.parse(path).in(object).map(EffectiveSpec::isUnset).orElse(true);
   }

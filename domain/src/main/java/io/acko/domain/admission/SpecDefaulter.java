@@ -13,13 +13,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Sets defaults for fields whose value must not change with the operator version, such as the
- * exporter's port. The default exporter image is not among them: it depends on when the cluster was
- * created, which admission cannot see.
+ * Writes defaults into a spec during admission.
  *
- * <p>Defaults that the server or the renderer applies anyway are not written into the spec, where
- * they would override a template. If ACKO has already written one and an update drops it, it is
- * restored: otherwise the configuration hash would change and every pod would restart.
+ * <p>It sets only the fields whose value must not change with the operator version, such as the
+ * exporter's port. It does not set the exporter image, because that default depends on when the
+ * cluster was created, which admission cannot see. It also omits defaults that apply anyway when
+ * the configuration is rendered or the server starts, because in the spec they would override a
+ * template.
+ *
+ * <p>The Go operator did write such defaults into the spec. If an update drops one of them, this
+ * class restores it. Otherwise the configuration hash would change, and every pod would restart.
  */
 public final class SpecDefaulter {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -86,10 +89,11 @@ public final class SpecDefaulter {
   }
 
   /**
-   * The defaults that ACKO's webhook wrote into {@code aerospikeConfig}. They are preserved on
-   * update, but never added.
+   * The defaults that the Go operator's webhook wrote into {@code aerospikeConfig}. They are
+   * preserved on update, but never added.
    *
-   * <p>Returns one default for each field in which the stored object has ACKO's default value.
+   * <p>Returns one default for each field in which the stored object has the Go operator's default
+   * value.
    */
   private static List<FieldDefault> ackoDefaults(AdmissionRequest request) {
     Optional<JsonObject> template = template(request);

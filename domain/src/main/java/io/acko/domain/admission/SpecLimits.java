@@ -35,7 +35,8 @@ public final class SpecLimits {
   private SpecLimits() {}
 
   /**
-   * Returns the most items of a list. Lists that contain each other multiply the work of a rule.
+   * Returns the maximum length of a list. Nested lists, such as the volumes of racks, have lower
+   * limits, because their lengths multiply the work of a rule.
    */
   public static int maxItems(String field) {
     return switch (field) {

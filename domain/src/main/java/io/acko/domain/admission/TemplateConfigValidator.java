@@ -11,8 +11,9 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 
 /**
- * Validates the partial Aerospike configuration of a template, as that of a cluster which adds only
- * a namespace name and a storage engine.
+ * Validates the Aerospike configuration of a template. That configuration is incomplete, so this
+ * class first adds a namespace name and a storage engine. It then validates the result like the
+ * configuration of a cluster.
  */
 final class TemplateConfigValidator {
   private static final String CONFIG = "spec.aerospikeConfig.";

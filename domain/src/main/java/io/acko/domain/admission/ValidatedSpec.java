@@ -38,7 +38,8 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
             resource.names(), resource.rawSpec(), resource.template().values());
     ClusterStatus status = resource.status();
     Optional<ValidationInput> lastValid = earlier(resource, status.lastValidSpec());
-    // The last valid spec may ask for a PVC size that was never granted, and must be revertible.
+    // Compare with the applied spec if possible. The last valid spec may request a PVC size that
+    // was never granted, and the user must be able to revert that.
     Optional<ValidationInput> running =
         status.appliedSpec().isPresent() && status.acceptedSpec().isPresent()
             ? earlier(resource, status.appliedSpec())
@@ -49,7 +50,8 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
             findings.replaceAll(
                 one ->
                     isIntroduced(one, before, resource) ? one.withSeverity(Severity.ERROR) : one));
-    // During a resume, the edits that wait are not part of the update.
+    // While a cluster resumes from hibernation, most edits are postponed. They are not validated as
+    // part of this update.
     JsonObject inEffect = resource.spec().document();
     ValidationInput update =
         inEffect.equals(input.cluster().document())
@@ -68,7 +70,10 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
         .map(one -> ValidationInputFactory.ofEffectiveSpec(resource.names(), one));
   }
 
-  /** As in admission, a running cluster may keep such an error, but an update may not add it. */
+  /**
+   * Returns whether the update adds a finding of severity {@code ERROR_UNLESS_RUNNING}. As in
+   * admission, a running cluster may keep such an error, but an update may not add one.
+   */
   private static boolean isIntroduced(
       ValidationFinding finding, ValidationInput before, ClusterResource resource) {
     if (finding.severity() != Severity.ERROR_UNLESS_RUNNING) {

@@ -52,8 +52,9 @@ final class ValidationInputFactory {
   }
 
   /**
-   * Admission sees no PVCs, so it goes by the status, and the reconcile repeats the rules with the
-   * PVCs. If that rejects the spec, its revert must be admitted.
+   * Returns the racks whose storage no server has used, and may therefore still change. Admission
+   * cannot see PVCs, so it relies on the status. The reconcile repeats the rules with the real
+   * PVCs. If the reconcile then rejects the spec, admission must allow the user to revert it.
    */
   private static Set<Integer> unusedRacks(ValidationInput stored) {
     JsonObject status = stored.object().map("status");

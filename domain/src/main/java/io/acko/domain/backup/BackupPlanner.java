@@ -39,7 +39,8 @@ public final class BackupPlanner {
   }
 
   /**
-   * Returns the Job name for a resource. All its attempts use the same name, so that two of its Jobs can never exist together.
+   * Returns the Job name for a resource. All its attempts use the same name, so that two of its
+   * Jobs can never exist together.
    */
   public static String jobName(BackupMetadata owner) {
     String name = owner.name().replace('.', '-');

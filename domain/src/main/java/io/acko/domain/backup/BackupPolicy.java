@@ -24,7 +24,10 @@ import java.util.function.Function;
 /**
  * Reconciles an AerospikeBackup.
  *
- * <p>The operator waits until the cluster is stable, and then starts a Job. The Job copies the records and finally writes {@code manifest.json}, which marks the backup as complete. If an Aerospike node has joined or left in the meantime, the Job does not write that file, and the attempt fails.
+ * <p>The operator waits until the cluster is stable, and then starts a Job. The Job copies the
+ * records and finally writes {@code manifest.json}, which marks the backup as complete. If an
+ * Aerospike node has joined or left in the meantime, the Job does not write that file, and the
+ * attempt fails.
  */
 final class BackupPolicy {
   private final BackupResource.Backup backup;
@@ -67,7 +70,8 @@ final class BackupPolicy {
   }
 
   /**
-   * Waits for an unfinished restore, or for another running backup. A backup of a partly restored cluster would become the newest one, and replace a good one.
+   * Waits for an unfinished restore, or for another running backup. A backup of a partly restored
+   * cluster would become the newest one, and replace a good one.
    */
   private Optional<JobProgress> otherTransfer(ObservedCluster cluster) {
     return observed

@@ -9,9 +9,12 @@ import io.acko.domain.status.BackupStatus;
 import java.util.Optional;
 
 /**
- * Ensures that a backup or restore runs only once, and only for the cluster that it was created for (ADR 0092).
+ * Ensures that a backup or restore runs only once, and only for the cluster that it was created for
+ * (ADR 0092).
  *
- * <p>When a resource is copied, the copy keeps the annotations but loses the status, so it would run again. The operator therefore records the UID of the cluster in an annotation. It refuses a resource that has this annotation but no status, or whose annotation names another cluster.
+ * <p>When a resource is copied, the copy keeps the annotations but loses the status, so it would
+ * run again. The operator therefore records the UID of the cluster in an annotation. It refuses a
+ * resource that has this annotation but no status, or whose annotation names another cluster.
  */
 final class ClusterBinding {
   /** The UID of the cluster; empty while there is none. */
@@ -42,7 +45,8 @@ final class ClusterBinding {
   }
 
   /**
-   * Returns the write that sets the annotation, if it is still needed. It must run after the status write and before a Job is created.
+   * Returns the write that sets the annotation, if it is still needed. It must run after the status
+   * write and before a Job is created.
    */
   static Optional<BackupWrite> write(BackupObservation observed) {
     String uid = clusterUid(observed);

@@ -49,7 +49,10 @@ import java.util.stream.Stream;
 /**
  * Starts, follows and retries the Jobs of one backup, restore or schedule. Each attempt is one Job.
  *
- * <p>When no earlier Job or pod is left, the operator first counts the new attempt in the status, and then creates the Job. The status write fails if the operator has read a stale status, so an attempt starts at most once. If the operator stops between the two writes, the attempt counts as failed.
+ * <p>When no earlier Job or pod is left, the operator first counts the new attempt in the status,
+ * and then creates the Job. The status write fails if the operator has read a stale status, so an
+ * attempt starts at most once. If the operator stops between the two writes, the attempt counts as
+ * failed.
  */
 final class JobAttemptPolicy {
 
@@ -67,9 +70,7 @@ final class JobAttemptPolicy {
   private static final Duration MAX_POLL = Duration.ofSeconds(15);
   private static final int POLLS_PER_AGE = 20;
 
-  /**
-   * The errors which prove that the Job was not created. After any other error, it may exist.
-   */
+  /** The errors which prove that the Job was not created. After any other error, it may exist. */
   private static final Set<FailureReason> REFUSED =
       Set.of(
           FailureReason.REJECTED_BY_API_SERVER,
@@ -100,9 +101,12 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns whether the circuit breaker permits an attempt. A change of the breaker's input allows a new attempt.
+   * Returns whether the circuit breaker permits an attempt. A change of the breaker's input allows
+   * a new attempt.
    *
-   * <p>The operator version is not part of that input, because users do not expect a failed backup or restore to run after an upgrade. For a schedule, the newest backup is part of it, so each new backup gives a failed retention another try.
+   * <p>The operator version is not part of that input, because users do not expect a failed backup
+   * or restore to run after an upgrade. For a schedule, the newest backup is part of it, so each
+   * new backup gives a failed retention another try.
    */
   private static CircuitBreakerDecision permit(
       BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
@@ -119,7 +123,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns whether the operator has given up on a restore whose status still shows a pending retry.
+   * Returns whether the operator has given up on a restore whose status still shows a pending
+   * retry.
    */
   static boolean stopsRetrying(BackupResource.Restore restore, BackupObservation observed) {
     return restore.isWaitingToRetry()
@@ -186,7 +191,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns the progress when no attempt starts. It uses the stored breaker, so that the breaker does not become half-open for a trial attempt that is never made.
+   * Returns the progress when no attempt starts. It uses the stored breaker, so that the breaker
+   * does not become half-open for a trial attempt that is never made.
    */
   private JobProgress withoutAttempt() {
     JobProgress progress = backOff(stored.breaker());
@@ -218,7 +224,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Appends the last failure to a message. An attempt that runs into a timeout lasts longer than the pause between attempts, so the status would otherwise rarely show the cause.
+   * Appends the last failure to a message. An attempt that runs into a timeout lasts longer than
+   * the pause between attempts, so the status would otherwise rarely show the cause.
    */
   private String withLastFailure(String message) {
     return permit.breaker().isClean()
@@ -437,7 +444,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Counts a failure. A Job that has ended is kept until the next attempt, so that the user can read its log.
+   * Counts a failure. A Job that has ended is kept until the next attempt, so that the user can
+   * read its log.
    */
   JobProgress failed(Failure failure) {
     CircuitBreaker breaker = permit.breaker();
@@ -551,7 +559,9 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns the attempts without an active Job. If a Job exists that the status has not counted, the status is stale or was lost. Counting that Job forces a status write. With a stale status the write fails, and the Job is not deleted by mistake.
+   * Returns the attempts without an active Job. If a Job exists that the status has not counted,
+   * the status is stale or was lost. Counting that Job forces a status write. With a stale status
+   * the write fails, and the Job is not deleted by mistake.
    */
   private JobAttempts idle(CircuitBreaker breaker) {
     return attempts(Math.max(stored.count(), number()), Optional.empty(), breaker);

@@ -29,13 +29,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reconciles an AerospikeRestore, in four steps. <ol><li>A first Job reads the backup's {@code manifest.json}, which describes its contents. <li>The operator checks that the Aerospike namespaces exist and have room. By default, they must also be empty. <li>A second Job verifies the files and writes the records. <li>The operator counts the records in the cluster. </ol>
+ * Reconciles an AerospikeRestore, in four steps.
+ *
+ * <ol>
+ *   <li>A first Job reads the backup's {@code manifest.json}, which describes its contents.
+ *   <li>The operator checks that the Aerospike namespaces exist and have room. By default, they
+ *       must also be empty.
+ *   <li>A second Job verifies the files and writes the records.
+ *   <li>The operator counts the records in the cluster.
+ * </ol>
  */
 final class RestorePolicy {
   private static final String CLUSTER_KEY = "clusterKey";
 
   /**
-   * A restore with an open circuit breaker counts as in progress from this long before its next attempt. The time exceeds the lag of a cache, so that no other Job starts together with that attempt.
+   * A restore with an open circuit breaker counts as in progress from this long before its next
+   * attempt. The time exceeds the lag of a cache, so that no other Job starts together with that
+   * attempt.
    */
   private static final Duration BEFORE_TRIAL = Duration.ofSeconds(30);
 
@@ -74,7 +84,8 @@ final class RestorePolicy {
   }
 
   /**
-   * Returns whether a restore has written to the cluster without completing, and no other restore has completed since.
+   * Returns whether a restore has written to the cluster without completing, and no other restore
+   * has completed since.
    */
   static boolean hasLeftPartialData(
       BackupResource.Restore restore, ObservedCluster cluster, BackupObservation observed) {
@@ -208,7 +219,9 @@ final class RestorePolicy {
   }
 
   /**
-   * Checks that a namespace can take the backup; empty if it can. A repeated attempt does not require an empty namespace, because it finds the records of the earlier attempt. It keeps those, and any that clients have written.
+   * Checks that a namespace can take the backup; empty if it can. A repeated attempt does not
+   * require an empty namespace, because it finds the records of the earlier attempt. It keeps
+   * those, and any that clients have written.
    */
   private Optional<JobProgress> check(
       BackupSummary.Namespace namespace, StableCluster cluster, boolean repeated) {
@@ -313,7 +326,9 @@ final class RestorePolicy {
   }
 
   /**
-   * Checks that the cluster has the restored records. The Job has counted acknowledged writes, but the failure of an Aerospike node can lose those, and other records could hide the loss in the total. The restore is therefore repeated if any node has joined or left.
+   * Checks that the cluster has the restored records. The Job has counted acknowledged writes, but
+   * the failure of an Aerospike node can lose those, and other records could hide the loss in the
+   * total. The restore is therefore repeated if any node has joined or left.
    */
   private JobProgress count(JobResult.Restored restored, StableCluster cluster) {
     if (!job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()))) {
@@ -341,7 +356,8 @@ final class RestorePolicy {
   }
 
   /**
-   * Reports the completed restore with its counts and warnings. If the first attempt meets existing records in a namespace that was empty, clients must have written them.
+   * Reports the completed restore with its counts and warnings. If the first attempt meets existing
+   * records in a namespace that was empty, clients must have written them.
    */
   private JobProgress result(JobResult.Restored restored) {
     BackupSummary backup = restore.status().backup().orElseThrow();
@@ -428,7 +444,8 @@ final class RestorePolicy {
   }
 
   /**
-   * Reports the progress. If the only attempt has ended before its first write, the status forgets it, so that the next attempt checks again that the namespaces are empty.
+   * Reports the progress. If the only attempt has ended before its first write, the status forgets
+   * it, so that the next attempt checks again that the namespaces are empty.
    */
   private BackupPlan report(JobProgress progress) {
     boolean untouched =

@@ -17,14 +17,17 @@ import java.util.stream.Stream;
 /**
  * Selects the old backups of a schedule that are deleted according to {@code spec.retention}.
  *
- * <p>The selection is based on the files in the backup store, and not on the AerospikeBackup resources, because those resources are gone after a disaster.
+ * <p>The selection is based on the files in the backup store, and not on the AerospikeBackup
+ * resources, because those resources are gone after a disaster.
  */
 final class RetentionPolicy {
 
   private RetentionPolicy() {}
 
   /**
-   * Returns a value that changes whenever the store has to be listed again. Backups of the cluster that this schedule did not create change it too, because the newest backup may need the user's confirmation.
+   * Returns a value that changes whenever the store has to be listed again. Backups of the cluster
+   * that this schedule did not create change it too, because the newest backup may need the user's
+   * confirmation.
    */
   static Optional<String> trigger(BackupResource.Schedule schedule, BackupObservation observed) {
     Optional<String> store = schedule.spec().backup().destination().map(BackupDestination::url);
@@ -51,7 +54,9 @@ final class RetentionPolicy {
   }
 
   /**
-   * Returns by how many percent the number of records may drop before a backup needs the user's confirmation. All backups of a cluster in one store are compared with each other, so the lowest value of its schedules applies.
+   * Returns by how many percent the number of records may drop before a backup needs the user's
+   * confirmation. All backups of a cluster in one store are compared with each other, so the lowest
+   * value of its schedules applies.
    */
   static int maxDropPercent(BackupDestination destination, BackupObservation observed) {
     Optional<String> store = Optional.of(destination.url());
@@ -71,7 +76,8 @@ final class RetentionPolicy {
   }
 
   /**
-   * Returns the expired backups. The last good backup never expires. Nothing expires while the newest backup may lack data and the user has not confirmed it.
+   * Returns the expired backups. The last good backup never expires. Nothing expires while the
+   * newest backup may lack data and the user has not confirmed it.
    */
   static List<BackupId> select(
       BackupScheduleSpec.Retention retention, JobResult.Listed listed, Instant now) {

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class RetryLimits {
 
   /**
-   * How long a restore is still retried after its circuit breaker has opened. Later, the user may have forgotten the restore, and would not expect it to write records.
+   * How long a restore is still retried after its circuit breaker has opened. Later, the user may
+   * have forgotten the restore, and would not expect it to write records.
    */
   private static final Duration RESTORE_TRIALS = Duration.ofHours(1);
 
@@ -77,7 +78,9 @@ final class RetryLimits {
   /**
    * Returns the name of a newer restore that replaces this one.
    *
-   * <p>A user who sees a restore fail often creates a corrected one. The first restore must then neither delay the second nor write after it. A restore of other namespaces or sets is not such a correction, so it replaces the first restore only if that one's circuit breaker is open.
+   * <p>A user who sees a restore fail often creates a corrected one. The first restore must then
+   * neither delay the second nor write after it. A restore of other namespaces or sets is not such
+   * a correction, so it replaces the first restore only if that one's circuit breaker is open.
    */
   private static Optional<String> successor(
       BackupResource.Restore restore, CircuitBreaker breaker, BackupObservation observed) {
@@ -107,7 +110,9 @@ final class RetryLimits {
   }
 
   /**
-   * Returns whether the time for retries has run out. The restore of {@code spec.bootstrap} has no time limit, provided that it refuses namespaces that have records. The user cannot forget that restore, because the cluster is not Ready without it.
+   * Returns whether the time for retries has run out. The restore of {@code spec.bootstrap} has no
+   * time limit, provided that it refuses namespaces that have records. The user cannot forget that
+   * restore, because the cluster is not Ready without it.
    */
   private static boolean isTooLate(
       BackupResource.Restore restore, BreakerOpenState open, Instant now) {

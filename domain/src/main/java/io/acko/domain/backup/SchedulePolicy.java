@@ -29,7 +29,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reconciles an AerospikeBackupSchedule. It creates backups when they are due, and deletes old ones (the retention). The circuit breaker covers only the retention, so a failure to delete never stops new backups.
+ * Reconciles an AerospikeBackupSchedule. It creates backups when they are due, and deletes old ones
+ * (the retention). The circuit breaker covers only the retention, so a failure to delete never
+ * stops new backups.
  */
 final class SchedulePolicy {
   /** The number of failed AerospikeBackups that are kept for diagnosis. */
@@ -132,7 +134,8 @@ final class SchedulePolicy {
   }
 
   /**
-   * Returns the backups that were selected for deletion. A spec change discards the selection, because the user may now want to keep backups for longer.
+   * Returns the backups that were selected for deletion. A spec change discards the selection,
+   * because the user may now want to keep backups for longer.
    */
   private List<BackupId> pending() {
     return schedule.status().observedGeneration() == schedule.metadata().generation()
@@ -241,7 +244,8 @@ final class SchedulePolicy {
   }
 
   /**
-   * Returns the last scheduled time, but no later than now. A time in the future comes from a wrong clock, and would stop the backups until then.
+   * Returns the last scheduled time, but no later than now. A time in the future comes from a wrong
+   * clock, and would stop the backups until then.
    */
   private Optional<Instant> lastScheduleTime() {
     return schedule
@@ -264,7 +268,8 @@ final class SchedulePolicy {
   }
 
   /**
-   * Returns the AerospikeBackups to delete: the expired ones and the older failed ones. The resource is deleted before its files, so that a completed AerospikeBackup always has its files.
+   * Returns the AerospikeBackups to delete: the expired ones and the older failed ones. The
+   * resource is deleted before its files, so that a completed AerospikeBackup always has its files.
    */
   private Stream<BackupResource.Backup> obsolete(List<BackupId> deleted) {
     return Stream.concat(
@@ -355,7 +360,9 @@ final class SchedulePolicy {
   }
 
   /**
-   * Returns the unfinished backup that the next backup has to wait for. Two kinds do not count. A backup that waits for a retry is replaced by the next one. A backup that waits for the pod of its previous Job could wait forever, if that pod's Kubernetes node is lost.
+   * Returns the unfinished backup that the next backup has to wait for. Two kinds do not count. A
+   * backup that waits for a retry is replaced by the next one. A backup that waits for the pod of
+   * its previous Job could wait forever, if that pod's Kubernetes node is lost.
    */
   private Optional<BackupResource.Backup> unfinished() {
     return inPhase(BackupPhase.PENDING, BackupPhase.RUNNING)

@@ -47,7 +47,8 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /**
-   * Returns the cluster, unless all replicas of a partition could be on unready pods that the safety checks ignore. A backup would read such a partition as empty.
+   * Returns the cluster, unless all replicas of a partition could be on unready pods that the
+   * safety checks ignore. A backup would read such a partition as empty.
    */
   private static Reading<StableCluster> withAllPartitions(
       ObservedCluster observed, String key, Set<String> ignored) {
@@ -76,7 +77,8 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /**
-   * Returns the Aerospike nodes for a Job, with the image of a running pod. The image in the spec is not used, because it may not exist.
+   * Returns the Aerospike nodes for a Job, with the image of a running pod. The image in the spec
+   * is not used, because it may not exist.
    */
   JobTask.Servers servers() {
     ObjectNames names = observed.resource().names();
@@ -102,7 +104,8 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /**
-   * Predicts whether the backup fits into a namespace. A restore starts no server, so the prediction does not depend on the current time.
+   * Predicts whether the backup fits into a namespace. A restore starts no server, so the
+   * prediction does not depend on the current time.
    */
   Reading<Assessment> restoring(
       String namespace, Load backup, RestoreSpec.ExistingRecords existing) {

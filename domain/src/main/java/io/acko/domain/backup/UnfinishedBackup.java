@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * The newest backup of a schedule, while it is pending or running.
  *
- * <p>A backup can be retried for hours before its phase becomes {@code Failed}. This class detects earlier that the backup cannot run, so that the schedule can report the problem.
+ * <p>A backup can be retried for hours before its phase becomes {@code Failed}. This class detects
+ * earlier that the backup cannot run, so that the schedule can report the problem.
  */
 record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
 
@@ -33,7 +34,8 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
   }
 
   /**
-   * Returns why the backup cannot run. The result is empty during a routine wait, and after a single quick failure.
+   * Returns why the backup cannot run. The result is empty during a routine wait, and after a
+   * single quick failure.
    */
   Optional<Obstacle> obstacle() {
     String subject = "AerospikeBackup " + backup.metadata().name();
@@ -53,7 +55,8 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
   }
 
   /**
-   * Schedules a reconcile for the end of the grace period. The status of a backup does not change while its Job cannot start, so no event arrives.
+   * Schedules a reconcile for the end of the grace period. The status of a backup does not change
+   * while its Job cannot start, so no event arrives.
    */
   Requeue requeue() {
     return cannotStart() && now.isBefore(endOfGrace())

@@ -5,8 +5,8 @@ import java.util.Iterator;
 /**
  * Prints a document as compact JSON with sorted keys.
  *
- * <p>It escapes {@code <}, {@code >} and {@code &} as Go's encoder does. ACKO computes the
- * configuration hash from that text, and an equal hash allows a takeover without a restart.
+ * <p>It escapes {@code <}, {@code >} and {@code &} as Go's encoder does. The Go operator computes
+ * the configuration hash from that text, and an equal hash allows a takeover without a restart.
  */
 public final class JsonPrinter {
   private JsonPrinter() {}

@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The port on which a server of 8.1 or later answers info requests even at {@code proto-fd-max}
- * (ADR 0095).
+ * Selects the admin port. On this port, a server of version 8.1 or later answers info requests even
+ * when clients have used up all connections ({@code proto-fd-max}); see ADR 0095.
  *
- * <p>The default is in the pod template, and the init container adds it to the configuration. The
- * ConfigMap cannot hold it, because during an upgrade a server of 8.0 may start from the same file.
+ * <p>The default port is set in the pod template, and the init container adds it to the
+ * configuration. It cannot be in the ConfigMap, because during an upgrade a server of version 8.0,
+ * which has no admin port, may start from the same file.
  */
 public final class AdminPort {
   /** The variable that holds the number, for the init container and the probes. */
@@ -26,8 +27,8 @@ public final class AdminPort {
   private AdminPort() {}
 
   /**
-   * Returns the configured port, or else the default. There is none on the host network, where a
-   * firewall may protect only the known ports and other programs may use any port.
+   * Returns the configured port, or else the default. Pods on the host network get no default,
+   * because a firewall may protect only the known ports, and other programs may use any port.
    */
   static Optional<Integer> of(ClusterSpec spec, ServerConfig config, ClusterDefaults defaults) {
     if (config.adminPort().isPresent()) {

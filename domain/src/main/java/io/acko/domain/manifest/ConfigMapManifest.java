@@ -19,7 +19,7 @@ public final class ConfigMapManifest {
    * The desired ConfigMap.
    *
    * @param conf the text of {@code aerospike.conf}
-   * @param mark the rack's marker, if it needs the volume script
+   * @param mark present if the rack has volumes that are erased before the server starts
    * @param statusBackup the annotations from {@code StatusBackup.annotations}
    * @param startupFiles the entries that let a pod start without the operator
    */

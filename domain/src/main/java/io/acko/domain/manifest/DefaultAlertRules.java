@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The default Prometheus alerts of a cluster, under ACKO's names. Those on the exporter's metrics
- * also fire while the operator is stopped.
+ * The default Prometheus alerts of a cluster, under the Go operator's names. Those on the
+ * exporter's metrics also fire while the operator is stopped.
  *
  * <p>The exporter (1.x) names its metrics {@code aerospike_<context>_<statistic>}, and each
- * statistic used here exists in server 8.1. ACKO's usage alerts rely on statistics that {@code
- * data_used_pct} replaced in 7.0.
+ * statistic used here exists in server 8.1. The Go operator's usage alerts rely on statistics that
+ * {@code data_used_pct} replaced in 7.0.
  */
 final class DefaultAlertRules {
 
@@ -75,8 +75,12 @@ final class DefaultAlertRules {
   }
 
   /**
-   * A range, because the node of an exporter that is down may still be a member. After hibernation,
-   * each server reports the size 0 until the slowest has loaded its records.
+   * Returns the expression for a wrong cluster size. It accepts any size between the number of
+   * reporting exporters and the number of all exporters, because an Aerospike node may be a member
+   * while its exporter is down.
+   *
+   * <p>A size that is too small is ignored during a resume from hibernation. Each server then
+   * reports 0 until the slowest has loaded its records.
    */
   private static String sizeMismatch(ObjectNames names, String job) {
     String size = "aerospike_node_stats_cluster_size{" + job + "}";
@@ -85,7 +89,10 @@ final class DefaultAlertRules {
         .formatted(unlessProblem(names, tooSmall, Reason.RESUMING), size, job);
   }
 
-  /** A limit of 0 is disabled. */
+  /**
+   * Builds the alert for storage that is close to {@code stop-writes-used-pct}. It never fires if
+   * that limit is 0, which means disabled.
+   */
   private static JsonObject usageAlert(ObjectNames names, String name, String job, String engine) {
     String expression =
         """
@@ -103,7 +110,10 @@ final class DefaultAlertRules {
             + "which is close to stop-writes-used-pct.");
   }
 
-  /** Pods are down in every planned restart, and the others hold their share. */
+  /**
+   * Silences an alert during planned changes. Pods are then expected to be down, and the other pods
+   * use more storage because they take over the records.
+   */
   private static String unlessPlanned(ObjectNames names, String expression) {
     return unlessProblem(
         names, expression, Reason.PLANNED_CHANGE, Reason.HIBERNATING, Reason.RESUMING);
@@ -116,7 +126,10 @@ final class DefaultAlertRules {
             expression, ofCluster(names, "acko_cluster_problem", "reason=~\"" + reasons + "\""));
   }
 
-  /** Leaves the report to the operator's own rules, if Prometheus has them. */
+  /**
+   * Returns the expression for an open circuit breaker. It is silent if the operator's own alert
+   * already reports the same breaker.
+   */
   private static String breakerIsOpen(ObjectNames names) {
     return "%s == 1 unless on () %s"
         .formatted(
@@ -124,7 +137,10 @@ final class DefaultAlertRules {
             ofCluster(names, "ALERTS", "alertname=\"AerospikeCircuitBreakerOpen\""));
   }
 
-  /** Matches both label names: Prometheus renames {@code namespace} unless it honors labels. */
+  /**
+   * Selects an operator metric for one cluster. It matches both {@code namespace} and {@code
+   * exported_namespace}, because Prometheus renames the label unless {@code honorLabels} is set.
+   */
   private static String ofCluster(ObjectNames names, String metric, String... matchers) {
     String common =
         Stream.concat(Stream.of(matchers), Stream.of("name=\"" + names.cluster().name() + "\""))

@@ -84,8 +84,9 @@ public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
       context = orElse(context, podContext, "runAsUser", NON_ROOT_ID);
       context = orElse(context, podContext, "runAsGroup", NON_ROOT_ID);
     }
-    // The API server rejects privileges together with allowPrivilegeEscalation: false. Neither
-    // restricted-v2 nor anyuid admits the defaults for root, and each applies its own.
+    // Two cases get no further defaults. The API server rejects a privileged container with
+    // allowPrivilegeEscalation: false. And on OpenShift, the constraints restricted-v2 and anyuid
+    // reject the defaults for root, and apply their own.
     if (mayGainPrivileges(own) || (openShift && !nonRoot)) {
       return context;
     }

@@ -76,8 +76,10 @@ final class ExporterSidecar {
   }
 
   /**
-   * Defaults the requests and limits that the server has, so that the pod passes the same
-   * ResourceQuota and keeps its QoS class. A legacy pod might no longer fit its Kubernetes node.
+   * Returns the exporter's resources. If the user sets none, the exporter gets a default for each
+   * request and limit that the server has. The pod then passes the same ResourceQuota and keeps its
+   * QoS class. A pod with the legacy profile gets no defaults, because it might no longer fit on
+   * its Kubernetes node.
    */
   private static JsonObject resources(ClusterSpec spec, PodProfile profile) {
     if (!spec.monitoring().resources().isEmpty() || profile == PodProfile.LEGACY) {

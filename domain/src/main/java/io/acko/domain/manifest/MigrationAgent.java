@@ -8,15 +8,21 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The script that runs beside each server, carries out a {@link MigrationRequest}, and restores the
- * settings without the operator (ADR 0096). Its {@code $0} selects the task:
+ * The script that runs beside each server and temporarily speeds up or holds its migrations, as a
+ * {@link MigrationRequest} demands. It restores the settings afterwards, even if the operator is
+ * not running (ADR 0096).
+ *
+ * <p>A hold is a pause of migrations while a pod is away. It is used when the other Aerospike nodes
+ * have no room for a copy of that pod's records.
+ *
+ * <p>The script's {@code $0} selects the task:
  *
  * <ul>
- *   <li>{@code agent} reads the server's request every second. The header of the script describes
- *       its states and the protocol.
- *   <li>{@code leave} is the {@code preStop} hook. If the pod has been told to, it runs {@code
- *       hold} for each other node. Otherwise it ends at once.
- *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another node.
+ *   <li>{@code agent} reads the current request from the server every second. The header of the
+ *       script describes its states and the protocol.
+ *   <li>{@code leave} is the {@code preStop} hook. If holds are enabled for the pod, it runs {@code
+ *       hold} for each other Aerospike node. Otherwise it ends at once.
+ *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another Aerospike node.
  * </ul>
  */
 public final class MigrationAgent {
@@ -37,7 +43,10 @@ public final class MigrationAgent {
   /** A hold ends after this time if no pod leaves. */
   public static final Duration DEPARTURE_TIMEOUT = Duration.ofMinutes(2);
 
-  /** How long after the departure a pod holds although it reads 0, which may be outdated. */
+  /**
+   * How long a pod keeps a hold after another pod has left, if its own time limit for holds is 0.
+   * The limit that the pod reads may be outdated.
+   */
   public static final Duration UNCONFIRMED_HOLD = Duration.ofSeconds(30);
 
   /** A higher speed ends after this time, unless the operator requests it again. */

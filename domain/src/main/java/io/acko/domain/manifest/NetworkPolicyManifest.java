@@ -94,7 +94,10 @@ public final class NetworkPolicyManifest {
                     JsonArray.of(rules.map(NetworkPolicyManifest::kubernetes).toList())));
   }
 
-  /** The operator is known by its namespace, because any tenant could give a pod its labels. */
+  /**
+   * Returns the peers that may reach the service port. The operator is selected by its Kubernetes
+   * namespace and not by labels, because any tenant could put those labels on a pod.
+   */
   private static List<JsonObject> clients(
       NetworkSettings network, JsonObject pods, String operator) {
     List<JsonObject> peers =

@@ -17,8 +17,8 @@ public final class PdbManifest {
   private static final JsonValue ZERO = JsonValue.of(0);
 
   /**
-   * Kubernetes treats this like the number 0. Gatekeeper's stock policy denies only the number (ADR
-   * 0027).
+   * The {@code maxUnavailable} that blocks all evictions. Kubernetes treats 0% like the number 0,
+   * but Gatekeeper's stock policy denies a PDB with the number (ADR 0027).
    */
   private static final JsonValue NONE = JsonValue.of("0%");
 

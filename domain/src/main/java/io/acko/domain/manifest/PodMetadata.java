@@ -42,8 +42,9 @@ public final class PodMetadata {
   }
 
   /**
-   * Returns the merge patch that gives a pod the custom metadata of its StatefulSet's template;
-   * empty if it has that. It touches no key that the spec never had.
+   * Returns the merge patch that gives a pod the user's labels and annotations from its
+   * StatefulSet's template; empty if the pod already has them. The patch changes only keys that are
+   * or were in the spec.
    */
   public static Optional<JsonObject> patch(ObservedPod pod, ObservedObject statefulSet) {
     JsonObject template = statefulSet.body().map("spec").map("template").map("metadata");

@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * Builds the affinity of a rack's pods: the user's, plus the rack's placement, the node block list
- * and {@code multiPodPerHost}. ACKO lets some of these replace others; here they are combined.
+ * and {@code multiPodPerHost}. The Go operator lets some of these replace others; here they are
+ * combined.
  */
 final class PodScheduling {
 

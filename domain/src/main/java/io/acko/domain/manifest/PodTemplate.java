@@ -75,11 +75,13 @@ public record PodTemplate(
             .putText(ObjectNames.CUSTOM_METADATA, PodMetadata.index(user))
             .putText(ObjectNames.VOLUME_INIT_ID, mark.map(VolumeInitMarker::text));
     if (spec.pod().readinessGate()) {
-      // Not spec.readinessGates, with which only the operator could make a new pod Ready.
+      // This is an annotation and not spec.readinessGates. With a real gate, a new pod could not
+      // become Ready while the operator is stopped.
       annotations.put(ObjectNames.READINESS_GATE_STATE, ObjectNames.GATE_OPEN);
     }
     if (!spec.blockedNodes().isEmpty()) {
-      // Shows that a revision differs in the block list, which alone restarts no pod.
+      // This lets the operator recognize a revision that differs only in the node block list. Such
+      // a difference restarts no pod.
       annotations.put(ObjectNames.BLOCKED_NODES, String.join(",", spec.blockedNodes()));
     }
     return JsonObject.build()

@@ -12,8 +12,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Adapts {@code aerospike.conf} to a preflight pod. It changes only what could reach the cluster or
- * its data, and what would fail only because the pod is not a database pod.
+ * Adapts {@code aerospike.conf} to a preflight pod. A preflight pod is a short-lived pod that tests
+ * a change before any database pod is restarted.
+ *
+ * <p>The test should use the real configuration, so only two kinds of setting are changed: those
+ * with which the pod could reach the cluster or its data, and those that work only in a database
+ * pod.
  *
  * @param scratchMounts the server's mount paths of the volumes that are replaced by empty ones
  * @param hostNetwork whether the database pods use the host network, which the preflight pod does

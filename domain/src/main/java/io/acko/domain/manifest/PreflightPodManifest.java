@@ -28,12 +28,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds the preflight pod of a rack from its {@link PodTemplate}. The pod is Ready when all of its
- * containers run, the server serves as a cluster of one node, and the exporter has answered a
- * scrape.
+ * Builds the preflight pod of a rack from its {@link PodTemplate}. A preflight pod is a short-lived
+ * pod that tests a change before any database pod is restarted.
  *
- * <p>Its name is a digest of its content without the rack's placement, so racks that would start
- * the same containers share one pod, unless their scheduling constraints change.
+ * <p>The pod is Ready when all its containers run, the server has formed a cluster of one node, and
+ * the exporter has answered a scrape.
+ *
+ * <p>The pod's name contains a digest of its content. The digest omits the rack's placement, so
+ * racks with the same containers share one preflight pod. The exception is a change of the
+ * scheduling constraints, for which the placement counts too.
  */
 public final class PreflightPodManifest {
   /** The kubelet stops the pod after this time, even if the operator is not running. */
@@ -179,7 +182,10 @@ public final class PreflightPodManifest {
     return new PreflightPods(fullSize, pods.stream().distinct().toList());
   }
 
-  /** A LimitRange or a quota judges each container, so equal totals are not enough. */
+  /**
+   * Returns whether every container has the same resources as in the last applied spec. A
+   * LimitRange or a quota judges each container, so equal totals are not enough.
+   */
   private boolean keepsResources(JsonObject real) {
     return owner
         .appliedSpec()
@@ -272,7 +278,10 @@ public final class PreflightPodManifest {
     return JsonArray.of(containers);
   }
 
-  /** The files of the ConfigMap come from annotations, because it still has the old ones. */
+  /**
+   * Returns the pod's volumes. The configuration and the scripts come from annotations of the pod,
+   * because the rack's ConfigMap still has the files from before the change.
+   */
   private JsonArray volumes(JsonObject real, JsonObject files) {
     List<String> empty =
         Stream.concat(replaced.stream().map(Volume::name), Stream.of(SCRATCH_VOLUME)).toList();

@@ -4,8 +4,9 @@ import io.acko.domain.plan.Manifest;
 import java.util.List;
 
 /**
- * The pods that can test one revision. They differ only in their requests and limits, and one of
- * them is enough.
+ * The variants of the preflight pod for one change. A preflight pod is a short-lived pod that tests
+ * a change before any database pod is restarted. The variants differ only in their requests and
+ * limits, and only one of them has to run.
  *
  * @param fullSize the pod with the requests and limits of a database pod
  * @param inOrder all pods, in the order in which they are tried. The full-size pod comes first if

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Builds the container of a preflight pod that scrapes the exporter once the server listens. An
- * exporter starts with settings on which it crashes at the first scrape.
+ * Builds the container that tests the Prometheus exporter in a preflight pod. A preflight pod is a
+ * short-lived pod that tests a change before any database pod is restarted.
  *
- * <p>The container is ready after a response, and exits after a server error. An HTTP probe could
- * do neither with a password or TLS, and would report no cause.
+ * <p>With some wrong settings, the exporter starts normally and crashes only at the first scrape.
+ * This container therefore scrapes it once the server listens. The container becomes ready after a
+ * response, and exits after an HTTP server error. An HTTP probe is not used, because it could not
+ * do this with a password or TLS, and would report no cause.
  */
 final class PreflightScrape {
   private static final String SCRAPED_FILE = PreflightConf.SCRATCH_DIRECTORY + "/scraped";

@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The most that each container of a small preflight pod asks for. An empty server needs little,
- * whatever its configuration: it reserves addresses for {@code data-size}, but uses that memory
- * only as records arrive.
+ * Upper bounds for the requests and limits of each container in a small preflight pod. A preflight
+ * pod is a short-lived pod that tests a change before any database pod is restarted.
+ *
+ * <p>The pod can be small because its server is empty. The server reserves address space for {@code
+ * data-size}, but uses that memory only as records arrive.
  *
  * @param requests the upper bound of each request
  * @param limits the upper bound of each limit. A container without a limit gets none

@@ -18,18 +18,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Provides the directories that the server writes to. The server creates none of them.
+ * Provides the directories that the server writes to, because the server creates none itself.
  *
- * <p>A directory on one of the user's volumes is created there, and the others are mounted from an
- * emptyDir. {@link MetadataStorage} selects a PVC for the system metadata. The server rewrites its
- * Lua files from the metadata at each start.
+ * <p>If a directory is on one of the user's volumes, an init container creates it there. The other
+ * directories are mounted from an emptyDir. For the system metadata, such as index definitions and
+ * user-defined functions, {@link MetadataStorage} selects a PVC. The Lua files need no PVC, because
+ * the server rewrites them from that metadata at each start.
  *
  * @param canWriteToImage whether the server can use the directories of its image
  */
 record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage) {
   private static final String HOME = "/opt/aerospike";
 
-  /** An empty directory anywhere else could hide programs or devices. */
+  /**
+   * The paths below which an emptyDir may be mounted. An empty directory anywhere else could hide
+   * programs or devices.
+   */
   private static final List<String> REPLACEABLE = List.of(HOME, "/var/log", "/var/run", "/run");
 
   /** If a directory cannot be created, the server reports it. {@code $0} is the server's user. */
@@ -84,7 +88,10 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
         .with("subPath", JsonValue.of(path.replace('/', '_')));
   }
 
-  /** Stays inside the part of the volume that the user mounts. */
+  /**
+   * Returns the mount of the system metadata on a PVC. If the user mounts only a subpath of the
+   * volume, the metadata stays inside that subpath.
+   */
   private JsonObject persistent(Volume volume) {
     JsonObject options = volume.aerospike().map(VolumeMount::options).orElse(JsonObject.EMPTY);
     String field = options.get("subPathExpr").isPresent() ? "subPathExpr" : "subPath";
@@ -101,7 +108,7 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
     return MetadataStorage.of(conf, storage).directory();
   }
 
-  /** The default does not follow {@code work-directory}. */
+  /** Returns the directory of the Lua files. The default does not follow {@code work-directory}. */
   private String lua() {
     return directory("mod-lua", "user-path", HOME + "/usr/udf/lua");
   }
@@ -110,7 +117,10 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
     return setting(block, name).orElse(defaultPath).replaceAll("/+$", "");
   }
 
-  /** Omits a file that is a volume itself. */
+  /**
+   * Returns the directories of the data, log and PID files. A file that is itself a mounted volume
+   * needs none.
+   */
   private Stream<String> parentsOfFiles() {
     return Stream.of(
             MetadataStorage.dataFiles(conf),

@@ -67,7 +67,8 @@ public final class ServerProbes {
   private static final int TIMEOUT_SECONDS = 5;
 
   /**
-   * The kubelet counts a timeout as a failure, so half of this is left for a script short of CPU.
+   * The timeout of the liveness probe. The kubelet counts a timeout as a failure, so half of this
+   * time is a reserve for a script that gets little CPU.
    */
   private static final int LIVENESS_TIMEOUT_SECONDS = 40;
 
@@ -77,9 +78,11 @@ public final class ServerProbes {
   private ServerProbes() {}
 
   /**
-   * Sets no time limit, because a cold start can take hours and a restart only repeats it. It is
-   * the only frequent probe, so it also waits a while for readiness, but never long enough to end a
-   * server for that.
+   * Returns the startup probe. By default it has no time limit, because loading the data can take
+   * hours, and a restart would only begin again.
+   *
+   * <p>It is the only probe that runs frequently, so it also waits a while for the server to become
+   * ready. That wait always ends before the kubelet would kill the container.
    */
   public static JsonObject startup(ObjectNames names, int port, Probes tuning) {
     JsonObject timing = timing(2, Integer.MAX_VALUE, tuning.startup());
@@ -110,14 +113,19 @@ public final class ServerProbes {
    * seconds.
    */
   public static JsonObject readiness(ObjectNames names, int port, Probes tuning) {
-    // A user's threshold must not multiply the long period, nor a short period fail at once.
+    // The default is a long period with a failure threshold of 1. If the user tunes the probe,
+    // other defaults apply. Otherwise the user's threshold would multiply the long period, and the
+    // user's short period would make the pod unready at the first failure.
     JsonObject own = tuning.readiness();
     JsonObject timing =
         own.without("timeoutSeconds").isEmpty() ? timing(20, 1, own) : timing(2, 5, own);
     return run("readiness", port, timing, JOINED_FILE, SEEDS_FILE, names.podAddress(""));
   }
 
-  /** Succeeds once the server of a preflight pod, which has no cluster to join, serves. */
+  /**
+   * Returns the readiness probe of a preflight pod, which tests a change outside the cluster. It
+   * succeeds as soon as the server handles requests.
+   */
   static JsonObject serving(int port) {
     return run("preflight", port, timing(1, 1, JsonObject.EMPTY));
   }

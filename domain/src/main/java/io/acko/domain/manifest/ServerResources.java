@@ -9,7 +9,10 @@ import io.acko.domain.spec.PodSettings;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** The resources of the containers with the server image: the user's, and default requests. */
+/**
+ * Computes the resources of the containers that run the server image. It takes the user's values,
+ * and can add default CPU and memory requests where the user has set none.
+ */
 final class ServerResources {
   /** Keeps the server responsive beside a busy pod, and lets three pods fit on a small machine. */
   private static final String CPU = "200m";
@@ -28,7 +31,10 @@ final class ServerResources {
         : pod.serverResources();
   }
 
-  /** The indexes are left out, because the spec does not say how many records there will be. */
+  /**
+   * Returns the default memory request: the size of the in-memory data plus what an idle server
+   * uses. The indexes are left out, because the spec does not say how many records there will be.
+   */
   private static String memory(ConfFile conf) {
     BigInteger bytes =
         conf.blocks("namespace").stream()

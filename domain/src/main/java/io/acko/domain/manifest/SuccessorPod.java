@@ -8,8 +8,12 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import java.util.stream.Stream;
 
 /**
- * Builds the pod that the StatefulSet controller would create from the stored template, with the
- * labels, host name and volumes that the controller adds (Kubernetes 1.34).
+ * Builds the pod that the StatefulSet controller would create in place of a stopped pod. Before the
+ * operator stops a pod, it sends this successor as a dry run, to check that the API server would
+ * admit it.
+ *
+ * <p>The pod consists of the stored template, and the labels, host name and volumes that the
+ * controller adds (Kubernetes 1.34).
  */
 public final class SuccessorPod {
   private SuccessorPod() {}

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * @param needsAddresses whether the operator passes advertised addresses to the pod
  * @param gated whether the readiness probe reads the state of the readiness gate
  * @param mark names the volumes that may be initialized or wiped, if there are any
- * @param refills whether the pod has the init container for a refill
+ * @param refills whether the pod has the init container that empties its storage, so that the other
+ *     replicas refill it
  */
 record VolumeLayout(
     ObjectNames names,

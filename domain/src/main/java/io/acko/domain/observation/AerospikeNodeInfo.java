@@ -43,7 +43,8 @@ public record AerospikeNodeInfo(
   }
 
   /**
-   * Returns the request to speed up or hold (pause) migrations that is set on this server. Once the pod's migration agent has confirmed a hold, the result is empty; see {@link #holdsMigrations}.
+   * Returns the request to speed up or hold (pause) migrations that is set on this server. Once the
+   * pod's migration agent has confirmed a hold, the result is empty; see {@link #holdsMigrations}.
    */
   public Optional<MigrationRequest> migrationRequest() {
     return MigrationRequest.in(service.config());

@@ -36,7 +36,8 @@ public sealed interface BackupResource {
   }
 
   /**
-   * Returns whether this resource was refused because it is a copy of one that may already have run. Such a copy has the phase Failed, although none of its Jobs has failed.
+   * Returns whether this resource was refused because it is a copy of one that may already have
+   * run. Such a copy has the phase Failed, although none of its Jobs has failed.
    */
   default boolean isCopy() {
     return attempts()

@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The progress of a bootstrap, which restores a backup into a new cluster ({@code spec.bootstrap}). The condition {@code Bootstrapped} reports this state.
+ * The progress of a bootstrap, which restores a backup into a new cluster ({@code spec.bootstrap}).
+ * The condition {@code Bootstrapped} reports this state.
  *
- * <p>The operator treats a bootstrap as unfinished until it has proof that the bootstrap has ended. A lost status or a stale cache can therefore delay readiness, but cannot make an empty cluster Ready (ADR 0084).
+ * <p>The operator treats a bootstrap as unfinished until it has proof that the bootstrap has ended.
+ * A lost status or a stale cache can therefore delay readiness, but cannot make an empty cluster
+ * Ready (ADR 0084).
  */
 public record BootstrapState(Stage stage, String reason, String message) {
 

@@ -4,7 +4,9 @@ import io.acko.domain.status.Reason;
 import java.util.Optional;
 
 /**
- * A storage or memory limit that an Aerospike namespace has reached on one node, and at which the server stops accepting writes. The server checks these limits only every ten seconds, so its statistic {@code stop_writes} may still be false.
+ * A storage or memory limit that an Aerospike namespace has reached on one node, and at which the
+ * server stops accepting writes. The server checks these limits only every ten seconds, so its
+ * statistic {@code stop_writes} may still be false.
  *
  * @param figure the usage and the limit, as a clause
  */

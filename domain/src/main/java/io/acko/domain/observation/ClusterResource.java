@@ -120,7 +120,8 @@ public record ClusterResource(
   }
 
   /**
-   * Returns the settings of a rack. A rack that the user has removed from the spec keeps its last applied settings, or gets the defaults if none are recorded.
+   * Returns the settings of a rack. A rack that the user has removed from the spec keeps its last
+   * applied settings, or gets the defaults if none are recorded.
    */
   public Rack rack(int id) {
     return spec.rack(id)
@@ -164,7 +165,8 @@ public record ClusterResource(
   /**
    * Returns how long a Kubernetes node must be lost before its pod is replaced.
    *
-   * <p>If the user removes or lengthens this time, the edit takes effect even while the rest of the new spec is not accepted. The reason is that a replacement can delete PVCs.
+   * <p>If the user removes or lengthens this time, the edit takes effect even while the rest of the
+   * new spec is not accepted. The reason is that a replacement can delete PVCs.
    */
   public Optional<Duration> replaceLostPodsAfter() {
     Optional<Duration> written = LifecycleSettings.in(rawSpec).replaceLostPodsAfter();
@@ -286,7 +288,9 @@ public record ClusterResource(
   }
 
   /**
-   * Merges the template's values into an applied spec that the Go operator has stored. The Go operator stores that spec without these values, and this operator stores it with them. Without the merge, every pod would look outdated after a takeover.
+   * Merges the template's values into an applied spec that the Go operator has stored. The Go
+   * operator stores that spec without these values, and this operator stores it with them. Without
+   * the merge, every pod would look outdated after a takeover.
    */
   private ClusterStatus withTemplateDefaults(ClusterStatus stored) {
     return stored

@@ -9,7 +9,10 @@ import java.util.function.Function;
 /**
  * Determines which Aerospike configuration a pod really runs with (ADR 0021).
  *
- * <p>A pod gets the hash of its configuration as an annotation, from the pod template. Its init container copies the configuration file later, from the ConfigMap. By then the ConfigMap may have changed, or the kubelet may still have an older version in its cache. The init container therefore reports the hash of the file that it copied, and this class compares the two hashes.
+ * <p>A pod gets the hash of its configuration as an annotation, from the pod template. Its init
+ * container copies the configuration file later, from the ConfigMap. By then the ConfigMap may have
+ * changed, or the kubelet may still have an older version in its cache. The init container
+ * therefore reports the hash of the file that it copied, and this class compares the two hashes.
  */
 public final class ConfigHash {
   /** The ConfigMap key that holds the {@link #seal}. */

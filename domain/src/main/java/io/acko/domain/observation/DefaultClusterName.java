@@ -15,9 +15,12 @@ import java.util.stream.Stream;
 /**
  * Selects the Aerospike {@code cluster-name} of a cluster whose spec sets none (ADR 0072).
  *
- * <p>Two Aerospike clusters with the same name can merge when one reuses a pod IP of the other. A new cluster therefore gets the unique name {@code NAME.NAMESPACE}. An annotation on its StatefulSets, ConfigMaps and PVCs records this choice.
+ * <p>Two Aerospike clusters with the same name can merge when one reuses a pod IP of the other. A
+ * new cluster therefore gets the unique name {@code NAME.NAMESPACE}. An annotation on its
+ * StatefulSets, ConfigMaps and PVCs records this choice.
  *
- * <p>If the objects of an existing cluster lack the annotation, the cluster keeps the Go operator's default, {@code NAME}. Renaming a running cluster would split it.
+ * <p>If the objects of an existing cluster lack the annotation, the cluster keeps the Go operator's
+ * default, {@code NAME}. Renaming a running cluster would split it.
  */
 public final class DefaultClusterName {
   /** The annotation on the objects of a cluster that uses the unique name. */
@@ -67,7 +70,9 @@ public final class DefaultClusterName {
   }
 
   /**
-   * Returns the default name for the admission of an update, which sees only the AerospikeCluster and not its objects. If no Aerospike node has reported its name yet, the spec may set either of the two defaults explicitly. The reconcile checks later whether that is a rename.
+   * Returns the default name for the admission of an update, which sees only the AerospikeCluster
+   * and not its objects. If no Aerospike node has reported its name yet, the spec may set either of
+   * the two defaults explicitly. The reconcile checks later whether that is a rename.
    */
   public static String ofUpdate(ClusterKey key, JsonObject before, JsonObject after) {
     Stream<String> reported =

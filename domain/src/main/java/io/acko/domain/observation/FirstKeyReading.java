@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records since when all pods have reported their current cluster key. The cluster key is an identifier that the Aerospike nodes agree on, and that changes whenever a node joins or leaves.
+ * Records since when all pods have reported their current cluster key. The cluster key is an
+ * identifier that the Aerospike nodes agree on, and that changes whenever a node joins or leaves.
  *
- * <p>Before the operator disrupts a pod, the key must have stayed the same for some time, the stability window. This record lets that time start while migrations are still running, instead of after them (ADR 0018).
+ * <p>Before the operator disrupts a pod, the key must have stayed the same for some time, the
+ * stability window. This record lets that time start while migrations are still running, instead of
+ * after them (ADR 0018).
  *
- * <p>The record is kept only in memory, because storing it would cost a status write for each new key. A restarted operator counts from its own first observation.
+ * <p>The record is kept only in memory, because storing it would cost a status write for each new
+ * key. A restarted operator counts from its own first observation.
  *
  * @param at when the Aerospike nodes had answered
  */
@@ -42,7 +46,9 @@ public record FirstKeyReading(String clusterKey, List<Uid> pods, Instant at) {
   }
 
   /**
-   * Returns the cluster key of a pod; empty if the pod is failing or is not a member of an intact cluster. A pod with a crashing sidecar is Ready between the crashes, so each crash has to restart the stability window.
+   * Returns the cluster key of a pod; empty if the pod is failing or is not a member of an intact
+   * cluster. A pod with a crashing sidecar is Ready between the crashes, so each crash has to
+   * restart the stability window.
    */
   private static Optional<String> key(ObservedCluster observed, ObservedPod pod) {
     Reading<AerospikeNodeInfo> node = observed.node(pod.name());

@@ -27,8 +27,10 @@ import java.util.function.Consumer;
  * @param openShift whether the API server has the security context constraints of OpenShift
  * @param backups the backups, restores and schedules that name the cluster
  * @param operatorNamespace where the operator runs; unknown to the CLI
- * @param evictedPods the database pods that the watch has seen being evicted; they may no longer exist
- * @param successors whether the replacements of running pods could start; present only in a reconcile that is about to restart them
+ * @param evictedPods the database pods that the watch has seen being evicted; they may no longer
+ *     exist
+ * @param successors whether the replacements of running pods could start; present only in a
+ *     reconcile that is about to restart them
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains why the operator must wait before it creates an object: an earlier object still has the same name, and Kubernetes has not finished deleting it.
+ * Explains why the operator must wait before it creates an object: an earlier object still has the
+ * same name, and Kubernetes has not finished deleting it.
  */
 public final class Leftovers {
 

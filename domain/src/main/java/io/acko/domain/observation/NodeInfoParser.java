@@ -37,7 +37,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Duration MAX_HISTOGRAM_AGE = Duration.ofHours(1);
 
   /**
-   * The statistics that count deleted records. If an operation deletes a record, also in a background query, the server counts it in {@code deleted_last_bin}.
+   * The statistics that count deleted records. If an operation deletes a record, also in a
+   * background query, the server counts it in {@code deleted_last_bin}.
    */
   private static final List<String> DELETES =
       List.of(

@@ -42,7 +42,8 @@ public record NodeInfoQuery(int size) {
       InfoCommands.getConfig(new GetConfigContext.Network());
 
   /**
-   * The most sets per namespace whose configuration is kept, which limits the operator's memory use. The server first lists the sets that its configuration file names.
+   * The most sets per namespace whose configuration is kept, which limits the operator's memory
+   * use. The server first lists the sets that its configuration file names.
    */
   private static final int MAX_SET_CONFIGS = 32;
 

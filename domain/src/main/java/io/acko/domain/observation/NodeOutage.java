@@ -53,7 +53,8 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
   }
 
   /**
-   * Returns whether an outage could affect this pod. Kubernetes marks every pod of a failed Kubernetes node as not ready, so the operator need not read the Node of a ready pod.
+   * Returns whether an outage could affect this pod. Kubernetes marks every pod of a failed
+   * Kubernetes node as not ready, so the operator need not read the Node of a ready pod.
    */
   static boolean mayAffect(ObservedPod pod) {
     return !pod.ready() || pod.terminating();

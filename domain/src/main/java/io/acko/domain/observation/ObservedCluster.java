@@ -205,7 +205,8 @@ public record ObservedCluster(
   }
 
   /**
-   * Adds the info responses of the servers. A server that is not ready but reports a partition map is marked as joining.
+   * Adds the info responses of the servers. A server that is not ready but reports a partition map
+   * is marked as joining.
    */
   public ObservedCluster withNodes(SortedMap<String, Reading<AerospikeNodeInfo>> responses) {
     List<ObservedPod> pods =
@@ -263,9 +264,7 @@ public record ObservedCluster(
     return new ObservedCluster(resource, other, aerospike);
   }
 
-  /**
-   * Adds the database pods that the watch has seen being evicted.
-   */
+  /** Adds the database pods that the watch has seen being evicted. */
   public ObservedCluster withEvictedPods(Set<Uid> uids) {
     return with(kubernetes.withEvictedPods(uids));
   }

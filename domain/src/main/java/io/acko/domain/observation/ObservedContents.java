@@ -8,12 +8,16 @@ import java.util.SortedMap;
  *
  * @param inMemory whether the storage engine is {@code memory}
  * @param indexBytes the primary, set and secondary indexes
- * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last run of nsup, the server task that expires and evicts records
- * @param histogramWithoutTtls the number of records in the server's TTL histogram, if that is at most an hour old and shows no record with a TTL. It is 0 otherwise, and also if the namespace or a set has a {@code default-ttl}
+ * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last run of nsup, the server
+ *     task that expires and evicts records
+ * @param histogramWithoutTtls the number of records in the server's TTL histogram, if that is at
+ *     most an hour old and shows no record with a TTL. It is 0 otherwise, and also if the namespace
+ *     or a set has a {@code default-ttl}
  * @param deletes the deleted records of which this node was the master
  * @param evictions the evicted records, with replicas
  * @param truncated whether the namespace or one of its sets was truncated
- * @param bytesSinceTruncation the bytes that the truncated sets, or the truncated namespace, hold now
+ * @param bytesSinceTruncation the bytes that the truncated sets, or the truncated namespace, hold
+ *     now
  */
 public record ObservedContents(
     boolean inMemory,
@@ -25,8 +29,6 @@ public record ObservedContents(
     boolean truncated,
     long bytesSinceTruncation,
     SortedMap<String, SetUsage> sets) {
-  /**
-   * The usage of an Aerospike set on the node, and its quotas. A quota of 0 means no limit.
-   */
+  /** The usage of an Aerospike set on the node, and its quotas. A quota of 0 means no limit. */
   public record SetUsage(long records, long dataBytes, long recordQuota, long byteQuota) {}
 }

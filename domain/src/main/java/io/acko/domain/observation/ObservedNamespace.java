@@ -28,14 +28,17 @@ public record ObservedNamespace(
     boolean hasExpirations) {
 
   /**
-   * Returns whether the namespace is in stop-writes or has no free storage block left. The node may still accept writes into the blocks that it has already begun to fill. {@link ServiceState} shows whether it really rejects writes.
+   * Returns whether the namespace is in stop-writes or has no free storage block left. The node may
+   * still accept writes into the blocks that it has already begun to fill. {@link ServiceState}
+   * shows whether it really rejects writes.
    */
   public boolean isFull() {
     return stopWrites.is(true) || storage.hasAtMostWritableBlocks(0);
   }
 
   /**
-   * Returns the fraction of all records that one node holds on average; 1 if it is unknown. With two replicas on four nodes, for example, it is 0.5.
+   * Returns the fraction of all records that one node holds on average; 1 if it is unknown. With
+   * two replicas on four nodes, for example, it is 0.5.
    */
   public double share() {
     int replicas = replicationFactor.known().orElse(0);

@@ -9,7 +9,9 @@ import java.math.BigInteger;
  * @param unavailable 4096 on a node that has long been without a cluster; otherwise 0, even after
  *     data loss
  * @param dead always 0 on Community Edition
- * @param fresh the partitions that had no replica at the last rebalance. When a cluster first forms, these are all partitions. Later, a value above 0 means data loss, but 0 does not prove that nothing was lost.
+ * @param fresh the partitions that had no replica at the last rebalance. When a cluster first
+ *     forms, these are all partitions. Later, a value above 0 means data loss, but 0 does not prove
+ *     that nothing was lost.
  * @param migrating the partitions left to send or receive
  * @param held one bit for each partition of which the node has a replica
  */

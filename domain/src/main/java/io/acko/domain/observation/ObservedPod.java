@@ -20,8 +20,10 @@ import java.util.Set;
  * @param forceDeleted whether it is terminating without a grace period, so that only a finalizer
  *     keeps it
  * @param volumes the progress of volume initialization; absent if the pod starts without it
- * @param refill the state of the init container that empties the storage, so that the other replicas refill it; absent if the pod has no such container
- * @param migrationHold how long migrations may be paused while a pod is away, from the annotation {@link ObjectNames#MIGRATION_HOLD}
+ * @param refill the state of the init container that empties the storage, so that the other
+ *     replicas refill it; absent if the pod has no such container
+ * @param migrationHold how long migrations may be paused while a pod is away, from the annotation
+ *     {@link ObjectNames#MIGRATION_HOLD}
  */
 public record ObservedPod(
     String name,
@@ -201,7 +203,9 @@ public record ObservedPod(
   }
 
   /**
-   * Returns the pod's problem, including a volume that cannot be mounted. The kubelet reports a failed mount only in Events. But it assigns the pod IP only after mounting, so a scheduled pod that stays without an IP is assumed to have this problem.
+   * Returns the pod's problem, including a volume that cannot be mounted. The kubelet reports a
+   * failed mount only in Events. But it assigns the pod IP only after mounting, so a scheduled pod
+   * that stays without an IP is assumed to have this problem.
    */
   public Optional<PodProblem> problemAt(Instant now) {
     return containers
@@ -216,7 +220,8 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether the pod has a current problem. An earlier crash of the server does not count if the server is running again.
+   * Returns whether the pod has a current problem. An earlier crash of the server does not count if
+   * the server is running again.
    */
   public boolean isFailing() {
     boolean runsAgain = server() == ServerContainerState.RUNNING;
@@ -269,7 +274,8 @@ public record ObservedPod(
   }
 
   /**
-   * Returns a copy in which a started but unready server is JOINING if it has reported a partition map, and RUNNING otherwise.
+   * Returns a copy in which a started but unready server is JOINING if it has reported a partition
+   * map, and RUNNING otherwise.
    */
   ObservedPod withPartitionMap(boolean reported) {
     ServerContainerState state =

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The preflight pods of a cluster. A preflight pod is a short-lived pod that tests a change before any database pod is restarted. It is never counted as a database pod.
+ * The preflight pods of a cluster. A preflight pod is a short-lived pod that tests a change before
+ * any database pod is restarted. It is never counted as a database pod.
  *
  * @param pods the pods that the AerospikeCluster controls directly, sorted by name
  * @param rejections why the API server has just refused the dry run of a preflight pod, by the name

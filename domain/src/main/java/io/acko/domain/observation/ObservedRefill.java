@@ -5,7 +5,8 @@ import java.util.Optional;
 /**
  * The state of the init container that empties a pod's storage for a refill.
  *
- * <p>A refill is a restart in which the pod returns with empty storage and gets its records from the other replicas.
+ * <p>A refill is a restart in which the pod returns with empty storage and gets its records from
+ * the other replicas.
  *
  * @param command the operator's command for it; empty until one is set
  * @param report its termination message; absent until it has succeeded

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The resource versions of the objects from which the operator decides to restart, remove or stop a pod: the AerospikeCluster, its StatefulSets, pods and PVCs. Comparing them with a later read shows whether the decision was based on outdated objects (ADR 0036).
+ * The resource versions of the objects from which the operator decides to restart, remove or stop a
+ * pod: the AerospikeCluster, its StatefulSets, pods and PVCs. Comparing them with a later read
+ * shows whether the decision was based on outdated objects (ADR 0036).
  */
 @Provisional
 public record ObservedResourceVersions(SortedMap<ObjectRef, ResourceVersion> all) {

@@ -42,7 +42,9 @@ public record ObservedStorageUsage(
   static final long BLOCK_BYTES = 8L << 20;
 
   /**
-   * Returns whether any file, device or memory stripe has at most this many free blocks for writes. When none is left, client writes and migrations fail as soon as the current block is full, even if {@code stop_writes} is false.
+   * Returns whether any file, device or memory stripe has at most this many free blocks for writes.
+   * When none is left, client writes and migrations fail as soon as the current block is full, even
+   * if {@code stop_writes} is false.
    */
   public boolean hasAtMostWritableBlocks(int count) {
     return freeBlocks.stream().anyMatch(free -> free - reservedBlocks() <= count);
@@ -91,7 +93,8 @@ public record ObservedStorageUsage(
   }
 
   /**
-   * Returns whether the server has stored the expiration time up to which it has evicted records. At its next start, it then does not load those records from disk again.
+   * Returns whether the server has stored the expiration time up to which it has evicted records.
+   * At its next start, it then does not load those records from disk again.
    */
   public boolean hasEvictionCutoff() {
     return evictionCutoff.isAfter(NodeInfoParser.SERVER_EPOCH);

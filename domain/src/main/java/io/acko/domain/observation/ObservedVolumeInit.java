@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The progress of erasing a pod's new or reused volumes. The pod's init containers wait for a command from the operator, erase the volumes that need it, and only then let the server start.
+ * The progress of erasing a pod's new or reused volumes. The pod's init containers wait for a
+ * command from the operator, erase the volumes that need it, and only then let the server start.
  *
  * @param marker the marker of its StatefulSet's PVCs
  * @param command the command for its init containers; empty until one is set

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * Why a pod or one of its containers does not run. The value stays the same through the kubelet's
  * cycle of attempts and back-offs, so that reporting it causes no repeated writes or events.
  *
- * @param cause the reason that the status shows. It can be more precise than {@code reason}, which the circuit breaker uses
+ * @param cause the reason that the status shows. It can be more precise than {@code reason}, which
+ *     the circuit breaker uses
  * @param container empty if the problem concerns the whole pod
  * @param text one line that names the state, the container and the cause
  */
@@ -68,9 +69,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
   /** The exit code after SIGKILL. */
   private static final int KILLED = 137;
 
-  /**
-   * Creates a problem for which the status shows the same reason that the circuit breaker gets.
-   */
+  /** Creates a problem for which the status shows the same reason that the circuit breaker gets. */
   public PodProblem(FailureReason reason, String container, String text) {
     this(reason, Reason.of(reason.text()).orElseThrow(), container, text);
   }

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the operator has read from Kubernetes to predict whether pods could be scheduled. It answers a {@link SchedulingQuery}.
+ * What the operator has read from Kubernetes to predict whether pods could be scheduled. It answers
+ * a {@link SchedulingQuery}.
  *
  * @param nodes all Node objects
  * @param matching the names of the nodes that each selector matches

@@ -15,9 +15,7 @@ import java.util.stream.Stream;
  */
 public record SchedulingQuery(
     List<JsonObject> selectors, List<String> currentNodes, List<String> priorityClasses) {
-  /**
-   * The most Kubernetes nodes to inspect besides the current ones. Each costs one API request.
-   */
+  /** The most Kubernetes nodes to inspect besides the current ones. Each costs one API request. */
   private static final int MAX_OTHER_NODES = 16;
 
   /** Returns the query that asks for everything in both. */

@@ -29,18 +29,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks whether an Aerospike node, or one namespace on it, refuses client requests or drops records because of its own state or configuration (servers 8.0 and 8.1). Examples are full storage and too many connections. Each finding is a {@link ServiceFault}.
+ * Checks whether an Aerospike node, or one namespace on it, refuses client requests or drops
+ * records because of its own state or configuration (servers 8.0 and 8.1). Examples are full
+ * storage and too many connections. Each finding is a {@link ServiceFault}.
  */
 final class ServiceChecks {
   /**
-   * How long a fault is still reported after it was last seen, so that an intermittent fault is reported only once.
+   * How long a fault is still reported after it was last seen, so that an intermittent fault is
+   * reported only once.
    */
   private static final Duration HOLD = Duration.ofMinutes(5);
 
   private static final int CONNECTIONS_WARNING_PERCENT = 80;
 
   /**
-   * A fault about too many connections ends immediately when the usage falls this many percentage points below the threshold that raised it.
+   * A fault about too many connections ends immediately when the usage falls this many percentage
+   * points below the threshold that raised it.
    */
   private static final int CONNECTIONS_HYSTERESIS = 5;
 
@@ -178,7 +182,8 @@ final class ServiceChecks {
   }
 
   /**
-   * Checks for a lack of free storage blocks. No statistic shows the room in the blocks that the server is currently filling, so only failed writes prove that those are full too.
+   * Checks for a lack of free storage blocks. No statistic shows the room in the blocks that the
+   * server is currently filling, so only failed writes prove that those are full too.
    */
   private void freeBlocks(ObservedStorageUsage storage) {
     // One free block does not end the fault: when defragmentation frees a single block, clients
@@ -250,7 +255,8 @@ final class ServiceChecks {
   }
 
   /**
-   * Checks whether the server refuses writes with a TTL because {@code nsup-period} is 0. The server counts these together with errors such as "key exists", so the cause has to be inferred.
+   * Checks whether the server refuses writes with a TTL because {@code nsup-period} is 0. The
+   * server counts these together with errors such as "key exists", so the cause has to be inferred.
    */
   private void ttls(ObservedNamespace state) {
     if (value(WRITE_ERRORS) == 0
@@ -331,7 +337,8 @@ final class ServiceChecks {
   }
 
   /**
-   * Reports a fault that the server shows for as long as it lasts, so that the operator need not remember it.
+   * Reports a fault that the server shows for as long as it lasts, so that the operator need not
+   * remember it.
    */
   private void add(Reason reason, String figure) {
     faults.add(new ServiceFault(reason, pod, namespace, figure, reason.action(), now));

@@ -15,9 +15,11 @@ import java.util.TreeMap;
 /**
  * The ways in which the servers of a cluster currently refuse client requests or drop records.
  *
- * <p>Many faults show only as a rising error counter. This state therefore also keeps the last response of each server, to compare it with the next one.
+ * <p>Many faults show only as a rising error counter. This state therefore also keeps the last
+ * response of each server, to compare it with the next one.
  *
- * <p>The state is kept only in memory, because storing counters would cost a status write for each reading. A restarted operator starts with the faults that the status lists.
+ * <p>The state is kept only in memory, because storing counters would cost a status write for each
+ * reading. A restarted operator starts with the faults that the status lists.
  *
  * @param readings the last response of each pod
  * @param isSteady whether all pods were ready and formed a stable cluster
@@ -73,7 +75,8 @@ public record ServiceState(
   }
 
   /**
-   * Returns the earlier faults of a pod that does not respond. They are kept, because nothing shows that they have ended.
+   * Returns the earlier faults of a pod that does not respond. They are kept, because nothing shows
+   * that they have ended.
    */
   private List<ServiceFault> ofSilentPod(ClusterStatus status, String pod, Instant now) {
     if (readings.containsKey(pod)) {

@@ -3,7 +3,8 @@ package io.acko.domain.observation;
 import java.util.List;
 
 /**
- * The statistics that show whether a server is handling its clients' requests. Most constants are the sum of the server statistics that they list.
+ * The statistics that show whether a server is handling its clients' requests. Most constants are
+ * the sum of the server statistics that they list.
  */
 public enum ServiceStatistic {
   CONNECTIONS("client_connections"),

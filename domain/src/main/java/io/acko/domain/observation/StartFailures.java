@@ -8,14 +8,17 @@ import java.util.regex.Pattern;
 /**
  * Recognizes why a server has aborted, from the CRITICAL line in its log (server 8.1.2).
  *
- * <p>It covers the failures that are caused by the volumes, the data on them, or the limits of the Kubernetes node. The spec alone causes none of them. Each failure maps to a {@link Reason}, whose action says how to fix it.
+ * <p>It covers the failures that are caused by the volumes, the data on them, or the limits of the
+ * Kubernetes node. The spec alone causes none of them. Each failure maps to a {@link Reason}, whose
+ * action says how to fix it.
  */
 public final class StartFailures {
   private static final String DRIVER = "drv[_-]\\w+";
   private static final String FILES = DRIVER + "|smd|udf|as";
 
   /**
-   * The first matching row is used. The order matters, because the log line of a failed write also names the more specific error, such as a full volume.
+   * The first matching row is used. The order matters, because the log line of a failed write also
+   * names the more specific error, such as a full volume.
    */
   private static final List<Row> TABLE =
       List.of(

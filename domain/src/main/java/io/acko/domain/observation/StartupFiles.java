@@ -8,7 +8,9 @@ import java.util.Optional;
 /**
  * The keys of the ConfigMap entries that let a pod start without the operator (ADR 0069).
  *
- * <p>A new pod normally gets instructions from the operator, such as the addresses to advertise. But a pod can also be recreated while the operator is stopped. The operator therefore writes what the pod needs into the rack's ConfigMap in advance, and the pod reads the entries as files.
+ * <p>A new pod normally gets instructions from the operator, such as the addresses to advertise.
+ * But a pod can also be recreated while the operator is stopped. The operator therefore writes what
+ * the pod needs into the rack's ConfigMap in advance, and the pod reads the entries as files.
  */
 public final class StartupFiles {
   /** How long an init container waits for the operator before it uses these files. */
@@ -60,7 +62,8 @@ public final class StartupFiles {
   public static final String REFILL_DUE = "refill-due";
 
   /**
-   * How long a new pod waits for its command while {@link #REFILL_DUE} is present. This is longer than a restart or a failover of the operator.
+   * How long a new pod waits for its command while {@link #REFILL_DUE} is present. This is longer
+   * than a restart or a failover of the operator.
    */
   public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
 

@@ -23,7 +23,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Keeps copies of three parts of a cluster's status in annotations of its ConfigMaps, and restores them if the status is lost (ADR 0072). <ul><li>The template snapshot. Without it, the operator would apply the current template. <li>The state of the on-demand operation. Without it, the operation would run again. <li>The end of the bootstrap. Without it, the initial restore would run again. </ul>
+ * Keeps copies of three parts of a cluster's status in annotations of its ConfigMaps, and restores
+ * them if the status is lost (ADR 0072).
+ *
+ * <ul>
+ *   <li>The template snapshot. Without it, the operator would apply the current template.
+ *   <li>The state of the on-demand operation. Without it, the operation would run again.
+ *   <li>The end of the bootstrap. Without it, the initial restore would run again.
+ * </ul>
  *
  * <p>The operator writes the ConfigMaps before it restarts any pod, so the copies exist in time.
  */
@@ -63,7 +70,8 @@ public final class StatusBackup {
   }
 
   /**
-   * Returns whether a ConfigMap records that the bootstrap of this cluster has ended. The UID must match, because the ConfigMap may come from an earlier cluster whose data is gone.
+   * Returns whether a ConfigMap records that the bootstrap of this cluster has ended. The UID must
+   * match, because the ConfigMap may come from an earlier cluster whose data is gone.
    */
   static boolean hasBootstrapEnded(ObservedCluster observed) {
     return values(observed, BOOTSTRAP_ENDED).anyMatch(observed.resource().uid().text()::equals);
@@ -80,7 +88,9 @@ public final class StatusBackup {
   }
 
   /**
-   * Returns the copy of an operation that the status has lost. If the last valid spec does not have the operation, the status is right to lack it, and the copy is ignored. Otherwise every reconcile would restore and cancel the operation again while the circuit breaker is open.
+   * Returns the copy of an operation that the status has lost. If the last valid spec does not have
+   * the operation, the status is right to lack it, and the copy is ignored. Otherwise every
+   * reconcile would restore and cancel the operation again while the circuit breaker is open.
    */
   private static Optional<OperationState> lostOperation(ObservedCluster observed) {
     Optional<JsonObject> lastValid = observed.resource().status().lastValidSpec();
@@ -93,7 +103,8 @@ public final class StatusBackup {
   }
 
   /**
-   * Keeps the existing copy while the same operation is in progress. The copy needs no update after each pod, because a pod's new UID already shows that the pod has restarted.
+   * Keeps the existing copy while the same operation is in progress. The copy needs no update after
+   * each pod, because a pod's new UID already shows that the pod has restarted.
    */
   private static OperationState withoutProgress(ObservedCluster observed, OperationState now) {
     return operation(observed)

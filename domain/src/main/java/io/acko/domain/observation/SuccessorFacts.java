@@ -4,7 +4,8 @@ import io.acko.domain.json.ImmutableSortedMap;
 import java.util.SortedMap;
 
 /**
- * Shows whether the pods that are about to be stopped could start again: whether the API server would admit their replacements, and where those could run. It answers a {@link SuccessorQuery}.
+ * Shows whether the pods that are about to be stopped could start again: whether the API server
+ * would admit their replacements, and where those could run. It answers a {@link SuccessorQuery}.
  *
  * @param admissions the result of each dry run, by pod name
  */

@@ -13,9 +13,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Selects the template snapshot for a reconcile. A snapshot is the copy of an AerospikeClusterTemplate that a cluster keeps in its status.
+ * Selects the template snapshot for a reconcile. A snapshot is the copy of an
+ * AerospikeClusterTemplate that a cluster keeps in its status.
  *
- * <p>The cluster uses its snapshot until the user sets the resync annotation or references a different template. Editing a template therefore does not restart all its clusters. The exception is a cluster that has never run: see {@link #of}.
+ * <p>The cluster uses its snapshot until the user sets the resync annotation or references a
+ * different template. Editing a template therefore does not restart all its clusters. The exception
+ * is a cluster that has never run: see {@link #of}.
  *
  * @param spec the spec as the user wrote it
  * @param snapshot the snapshot in the status
@@ -38,7 +41,9 @@ public record TemplateResolver(
   }
 
   /**
-   * Returns whether the cluster has never run and is failing to start. A cluster that has lost its status also looks as if it had never run. So it is not enough that the servers are restarting or hibernated: there must be a failure, or no objects at all.
+   * Returns whether the cluster has never run and is failing to start. A cluster that has lost its
+   * status also looks as if it had never run. So it is not enough that the servers are restarting
+   * or hibernated: there must be a failure, or no objects at all.
    */
   private static boolean cannotStart(ObservedCluster observed) {
     ClusterStatus status = observed.resource().status();

@@ -25,7 +25,8 @@ import java.util.TreeSet;
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  * @param healthOf the Kubernetes nodes whose health is needed
  * @param scheduling present if it must be known whether a pod could be scheduled
- * @param selectorsOf the kinds (PDB, Service) to list in the Kubernetes namespace, in order to read their selectors
+ * @param selectorsOf the kinds (PDB, Service) to list in the Kubernetes namespace, in order to read
+ *     their selectors
  */
 @Provisional
 public record UnwatchedResourceQuery(
@@ -80,7 +81,15 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * Returns the query for a cluster. It covers: <ul><li>the Prometheus objects of the desired and the last applied spec, <li>the addresses of Kubernetes nodes, if the pods advertise them, <li>where pods that may have lost a local volume could run, <li>the health of the Kubernetes nodes of unready pods, even if the cluster is paused or being deleted. </ul>
+   * Returns the query for a cluster. It covers:
+   *
+   * <ul>
+   *   <li>the Prometheus objects of the desired and the last applied spec,
+   *   <li>the addresses of Kubernetes nodes, if the pods advertise them,
+   *   <li>where pods that may have lost a local volume could run,
+   *   <li>the health of the Kubernetes nodes of unready pods, even if the cluster is paused or
+   *       being deleted.
+   * </ul>
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
@@ -128,7 +137,9 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * Returns whether the zones of the Kubernetes nodes must be read. The status remembers them, so they are read only if a server runs on a new Kubernetes node, or while all pods share a single one.
+   * Returns whether the zones of the Kubernetes nodes must be read. The status remembers them, so
+   * they are read only if a server runs on a new Kubernetes node, or while all pods share a single
+   * one.
    */
   private static boolean needsZones(ObservedCluster cluster) {
     Set<String> known =

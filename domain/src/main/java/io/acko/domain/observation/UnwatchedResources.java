@@ -108,9 +108,7 @@ public record UnwatchedResources(
         Optional.empty());
   }
 
-  /**
-   * Returns the result of a lookup. An object that was not queried counts as a failed lookup.
-   */
+  /** Returns the result of a lookup. An object that was not queried counts as a failed lookup. */
   public ObjectLookup of(ObjectRef ref) {
     return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
   }

@@ -17,7 +17,10 @@ public record BackupId(String text) implements Comparable<BackupId> {
   /** The form of an id, as an extended regular expression. */
   public static final String PATTERN = "[0-9]{8}T[0-9]{6}Z-[a-z0-9.-]+";
 
-  /** Stands for the files of asbackup or absctl in the source itself, which have no manifest. */
+  /**
+   * The ID for a backup that was made without the operator, with Aerospike's tools asbackup or
+   * absctl. Such a backup has no manifest.
+   */
   public static final BackupId PLAIN = new BackupId("plain");
 
   private static final int MAX_NAME = 63;

@@ -74,11 +74,12 @@ public record BackupJobSettings(
   }
 
   /**
-   * Returns these settings with defaults under which a Job runs where the pods of a cluster run,
-   * and outside a service mesh if they do. A quota on limits admits only pods that have them, so
-   * the Job has those that the server has.
+   * Returns these settings with defaults from the database pods. The Job then runs where those pods
+   * can run, and stays outside a service mesh if they do. It also gets a limit for each resource
+   * for which the server has one, because a quota on limits admits only pods that set them.
    *
-   * @param labels those labels of the database pods by which nothing would select the Job's pod
+   * @param labels the labels that the Job's pod can inherit without being selected as a database
+   *     pod
    */
   public BackupJobSettings beside(ClusterSpec cluster, SortedMap<String, String> labels) {
     PodSettings pod = cluster.pod();

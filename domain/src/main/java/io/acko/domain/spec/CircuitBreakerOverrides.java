@@ -24,7 +24,10 @@ public record CircuitBreakerOverrides(
   /** The minimum of {@code initialBackoff}. */
   public static final Duration MIN_INITIAL_BACKOFF = Duration.ofSeconds(1);
 
-  /** The minimum of the other delays, at which a failing cluster can repeat indefinitely. */
+  /**
+   * The minimum of the other delays. It is higher, because a failing cluster can retry at these
+   * intervals indefinitely.
+   */
   public static final Duration MIN_REPEATED_DELAY = Duration.ofSeconds(30);
 
   private static final Pattern DURATION =

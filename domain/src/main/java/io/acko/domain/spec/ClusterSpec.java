@@ -115,7 +115,12 @@ public record ClusterSpec(
     return sizes;
   }
 
-  /** Whether the lifecycle settings or the operation ask for restarts with refill. */
+  /**
+   * Whether the lifecycle settings or the operation ask for restarts with refill.
+   *
+   * <p>A refill is a restart in which the pod returns with empty storage and gets its records from
+   * the other replicas.
+   */
   public boolean requestsRefill() {
     return lifecycle.refillsOnRestart() || operation.filter(OnDemandOperation::refill).isPresent();
   }
@@ -165,7 +170,10 @@ public record ClusterSpec(
         .min(Instant::compareTo);
   }
 
-  /** Returns this spec's settings for a rack of another spec, or that rack if it has none. */
+  /**
+   * Returns the rack of this spec that has the same ID as the given rack. If there is none, it
+   * returns the given rack.
+   */
   public Rack rackOr(Rack other) {
     return rack(other.id()).orElse(other);
   }

@@ -42,8 +42,8 @@ public record CustomMetadata(SortedMap<String, String> labels, JsonObject annota
   }
 
   /**
-   * Returns the labels that another pod than a database pod may have. The operator's own selectors
-   * use the instance and the rack.
+   * Returns the labels that may be copied to pods other than database pods. The instance and rack
+   * labels are left out, because the operator selects database pods by them.
    */
   public SortedMap<String, String> labelsToPassOn() {
     SortedMap<String, String> kept = new TreeMap<>(labels);
@@ -51,7 +51,10 @@ public record CustomMetadata(SortedMap<String, String> labels, JsonObject annota
     return kept;
   }
 
-  /** Returns what only describes a pod, or keeps it out of a service mesh. */
+  /**
+   * Returns a copy without the keys that make other tools act on a pod, for example by injecting a
+   * sidecar. Keys that keep the pod out of a service mesh stay.
+   */
   CustomMetadata withoutInjection() {
     return new CustomMetadata(
         withoutInjection(labels), JsonObject.ofTexts(withoutInjection(annotations.texts())));

@@ -36,7 +36,11 @@ public final class EffectiveSpec {
     return withExporterImage(base.isEmpty() ? spec : merge(spec, base, names), names.defaults());
   }
 
-  /** The pod spec hash sees only the spec, so the spec must name every default but ACKO's. */
+  /**
+   * Writes the default exporter image into the spec, unless it is the Go operator's default. The
+   * hash that decides whether pods restart is computed only from the spec, so it would otherwise
+   * miss the different image.
+   */
   private static JsonObject withExporterImage(JsonObject spec, ClusterDefaults defaults) {
     JsonObject monitoring = spec.map("monitoring");
     String image = defaults.exporterImage();
@@ -76,7 +80,7 @@ public final class EffectiveSpec {
         : spec;
   }
 
-  /** Builds the template's data volume as ACKO does. */
+  /** Builds the template's data volume as the Go operator does. */
   private static JsonObject dataVolume(JsonObject storage) {
     JsonValue modes =
         storage
@@ -113,7 +117,8 @@ public final class EffectiveSpec {
   }
 
   /**
-   * Applies a cluster's overrides to its template, merging each field to the same depth as ACKO.
+   * Applies a cluster's overrides to its template, merging each field to the same depth as the Go
+   * operator.
    */
   private static JsonObject withOverrides(JsonObject template, JsonObject overrides) {
     JsonObject all = template;

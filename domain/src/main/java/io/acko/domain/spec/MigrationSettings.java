@@ -9,7 +9,12 @@ import java.util.Optional;
 /**
  * How the operator may change the servers' migration settings during planned changes.
  *
- * @param maxHold the deadline of a hold; zero forbids holds, and by default a hold has none
+ * <p>The operator can speed migrations up, or hold them. A hold is a pause of migrations while a
+ * pod is away. It is used when the other Aerospike nodes have no room for a copy of that pod's
+ * records.
+ *
+ * @param maxHold the longest time that a hold may last; zero forbids holds, and empty means no
+ *     deadline
  */
 public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
   /** The limit of a hold that lasts until the pod is back, or until the copy would fit. */
@@ -17,7 +22,10 @@ public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
 
   /** {@code spec.lifecycle.migrationSpeed}. */
   public enum Speed implements ApiEnum {
-    /** Faster for data in memory, and for so little on disk that it cannot overload one. */
+    /**
+     * Speeds up migrations if the data is in memory, or if there is too little of it to overload a
+     * disk.
+     */
     AUTO,
     /** Faster for all storage, at a higher latency for clients. */
     FAST,

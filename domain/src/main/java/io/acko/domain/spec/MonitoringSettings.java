@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * {@code spec.monitoring}, with ACKO's defaults.
+ * {@code spec.monitoring}, with the Go operator's defaults.
  *
  * @param isEnabled whether each pod runs the Prometheus exporter as a sidecar
  * @param resources the exporter's resource requirements, passed through

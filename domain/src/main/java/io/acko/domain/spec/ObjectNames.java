@@ -165,7 +165,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String MANAGER = "aerospike-ce-kubernetes-operator";
   private static final String CONFIG_SUFFIX = "-config";
 
-  /** The name of a database pod ends with its rack and ordinal, so it never matches. */
+  /**
+   * Matches the name of a preflight pod, which tests a change before it is rolled out. The name of
+   * a database pod ends with its rack and ordinal, so it never matches.
+   */
   private static final Pattern PREFLIGHT_POD = Pattern.compile(".+-preflight-[0-9a-f]{16}");
 
   /** Creates the names with ACKO's default {@code cluster-name}, the name of the resource. */

@@ -3,7 +3,7 @@ package io.acko.domain.spec;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
-/** What an on-demand operation does to its pods. The names are ACKO's. */
+/** What an on-demand operation does to its pods. The names are the Go operator's. */
 public enum OperationKind implements ApiEnum {
   POD_RESTART,
   /** Community Edition has no warm restart, so this also recreates the pods. */

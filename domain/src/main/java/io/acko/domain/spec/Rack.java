@@ -66,8 +66,8 @@ public record Rack(
   }
 
   /**
-   * Returns this rack with the replication factors of a spec that no longer has it, because nodes
-   * with different factors cannot form a cluster (server 8.1.2).
+   * Returns a removed rack with the replication factors of the new spec. Its remaining pods need
+   * those, because Aerospike nodes with different factors cannot form a cluster (server 8.1.2).
    */
   public Rack withFactorsOf(ClusterSpec spec) {
     if (!aerospikeConfig.has(NAMESPACES)) {

@@ -60,8 +60,9 @@ public record RestoreSpec(
   }
 
   /**
-   * Returns the Job settings that a restore takes from the spec of a backup or schedule. It needs
-   * the same identity and images to read the files, but the limits would only delay it.
+   * Returns the Job settings that a restore inherits from a backup or schedule. The restore needs
+   * the same identity and images to read the files. It does not inherit the rate limits and the
+   * deadline, which would only delay it.
    */
   public static JsonObject inheritedJob(JsonObject spec) {
     return spec.map("job")

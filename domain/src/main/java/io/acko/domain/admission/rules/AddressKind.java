@@ -2,7 +2,10 @@ package io.acko.domain.admission.rules;
 
 import java.util.regex.Pattern;
 
-/** What an address in {@code aerospike.conf} refers to when every pod uses the same file. */
+/**
+ * Classifies an address in {@code aerospike.conf}. All pods of a rack share that file, so
+ * validation must know whether an address is the same for every pod or resolves to each pod's own.
+ */
 enum AddressKind {
   /** All addresses of the pod. */
   ANY,

@@ -89,7 +89,10 @@ final class AddressRules {
       return kind() == AddressKind.FIXED_IP && podsWith(rack, section, address, "") > 1;
     }
 
-    /** A single pod on the host network may bind any address of its Kubernetes node. */
+    /**
+     * Returns whether the address may not belong to the pod, so that the server could not bind it.
+     * A single pod on the host network may bind any address of its Kubernetes node.
+     */
     boolean isForeign() {
       boolean hostNetwork = rack.input().cluster().pod().hostNetwork();
       return switch (kind()) {
@@ -141,7 +144,10 @@ final class AddressRules {
         .map(Listener::match);
   }
 
-  /** The setting only stops the server from adding 127.0.0.1 to the configured addresses. */
+  /**
+   * Reports a server that no longer listens on localhost. The setting only stops the server from
+   * adding 127.0.0.1 to the configured addresses.
+   */
   private static Stream<RuleMatch> localhostDisabled(RackStorageLayout rack) {
     List<AddressKind> bound = listeners(rack, SERVICE).map(Listener::kind).toList();
     return bound.isEmpty()

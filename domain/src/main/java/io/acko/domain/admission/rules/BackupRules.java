@@ -261,7 +261,10 @@ final class BackupRules {
         .map(name -> RuleMatch.of("metadata.name", JsonValue.of(name), max));
   }
 
-  /** The CRDs have the same rule in CEL, so it also holds without the webhook. */
+  /**
+   * Reports a change of an immutable field. The CRDs have the same rule in CEL, so it also holds
+   * without the webhook.
+   */
   private static Stream<RuleMatch> changed(ValidationInput input) {
     return input.before().stream()
         .flatMap(

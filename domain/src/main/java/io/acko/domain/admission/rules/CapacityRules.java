@@ -123,7 +123,10 @@ final class CapacityRules {
     return input.spec().at("podSpec", "aerospikeContainer", "resources", "limits", "memory");
   }
 
-  /** A mistaken suffix has its own rule, and 0 is no limit. */
+  /**
+   * Returns a memory limit in bytes. The result is empty for 0, which means no limit, and for the
+   * mistaken suffix {@code m}, which another rule reports.
+   */
   private static Optional<BigDecimal> bytes(SpecField limit) {
     if (ResourceRules.isInMillibytes(limit)) {
       return Optional.empty();

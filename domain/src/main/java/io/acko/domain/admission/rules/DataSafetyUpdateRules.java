@@ -68,8 +68,8 @@ final class DataSafetyUpdateRules {
   private DataSafetyUpdateRules() {}
 
   /**
-   * The pods of a new rack must join those of the existing racks, so it is compared with one of
-   * them.
+   * Returns the rack as it was before the update. For a new rack it returns one of the existing
+   * racks, because the new pods must be able to join those.
    */
   private static Optional<RackStorageLayout> predecessor(
       Map<Integer, RackStorageLayout> then, int rack) {
@@ -84,7 +84,10 @@ final class DataSafetyUpdateRules {
             .allMatch(layout -> layout.input().size().filter(size -> size > 1).isEmpty());
   }
 
-  /** A change to the name that the nodes report reverts a rename that was never applied. */
+  /**
+   * Reports a change of {@code cluster-name}. Setting the name that the Aerospike nodes already
+   * report is allowed, because that only reverts a rename that was never applied.
+   */
   private static Stream<RuleMatch> renamed(ValidationInput before, ValidationInput after) {
     List<Optional<String>> reported =
         before.object().map("status").map("pods").entries().values().stream()

@@ -95,7 +95,8 @@ final class DurabilityRules {
   }
 
   /**
-   * Returns the value that would protect the stored records, if the spec needs one and has none.
+   * Returns the {@code min-cluster-size} that would protect the stored records, if the spec needs
+   * that setting and lacks it.
    */
   private static Stream<Integer> missingMinimum(ValidationInput input) {
     ClusterSpec spec = input.cluster();

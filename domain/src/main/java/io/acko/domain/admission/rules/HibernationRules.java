@@ -16,7 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that a cluster can hibernate and resume without losing data. */
+/**
+ * Checks that a cluster can hibernate and resume without losing data.
+ *
+ * <p>Hibernation stops all pods and keeps only the PVCs.
+ */
 final class HibernationRules {
   private static final String HIBERNATED = "spec.lifecycle.hibernated";
 
@@ -45,7 +49,10 @@ final class HibernationRules {
 
   private HibernationRules() {}
 
-  /** Applies only to the change into hibernation, whose other edits roll out before pods stop. */
+  /**
+   * Reports the namespaces whose records hibernation would lose. It checks only the update that
+   * turns hibernation on. Other edits in that update are rolled out before the pods stop.
+   */
   private static Stream<RuleMatch> lostNamespaces(ValidationInput before, ValidationInput after) {
     if (before.cluster().lifecycle().isHibernated()
         || !after.cluster().lifecycle().isHibernated()) {
@@ -71,8 +78,9 @@ final class HibernationRules {
   }
 
   /**
-   * Returns the override as the operator will read it after the update. A file has no generation,
-   * so only the namespaces can be checked.
+   * Returns the annotation {@code acko.io/allow-data-loss} as the operator will read it after the
+   * update. A resource that is validated from a file has no generation, so only the namespaces in
+   * the annotation can be checked.
    */
   private static DataLossOverride override(ValidationInput before, ValidationInput after) {
     String value = DataLossOverride.valueIn(after.object());
@@ -91,7 +99,11 @@ final class HibernationRules {
     return input.object().at("metadata", "generation").flatMap(JsonValue::asInteger);
   }
 
-  /** A cluster without persistent records resumes empty, which the user must accept anyway. */
+  /**
+   * Reports that hibernation would lose the system metadata, such as index definitions. A cluster
+   * without persistent records is not reported: it resumes empty, which the user must accept
+   * anyway.
+   */
   private static Stream<RuleMatch> lostMetadata(ValidationInput input) {
     ClusterSpec spec = input.cluster();
     if (!spec.lifecycle().isHibernated() || spec.skipWorkDirValidate()) {

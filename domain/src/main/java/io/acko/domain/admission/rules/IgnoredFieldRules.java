@@ -3,7 +3,9 @@ package io.acko.domain.admission.rules;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Warns about fields that are accepted for compatibility with ACKO but have no effect. */
+/**
+ * Warns about fields that are accepted for compatibility with the Go operator but have no effect.
+ */
 final class IgnoredFieldRules {
   private static final List<String> NETWORKS =
       List.of(

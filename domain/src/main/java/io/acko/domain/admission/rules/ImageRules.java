@@ -99,7 +99,10 @@ final class ImageRules {
         .in(ValidationInput::specAndOverrides, "image");
   }
 
-  /** An image that is not pinned has a rule of its own. */
+  /**
+   * Returns whether an image is pinned by a tag or digest that shows no server version. Another
+   * rule reports images that are not pinned.
+   */
   private static boolean isVersionUnknown(String text) {
     ImageReference image = ImageReference.of(text);
     boolean pinned = image.hasDigest() || (image.tag().isPresent() && !image.isLatest());

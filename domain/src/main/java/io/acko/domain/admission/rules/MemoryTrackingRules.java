@@ -8,8 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Advises on {@code cgroup-mem-tracking}. The operator does not set it, because the server then
- * counts the page cache as used memory and may stop writes although that memory can be reclaimed.
+ * Warns about the server setting {@code cgroup-mem-tracking}, which makes the server take the
+ * container's memory limit into account.
+ *
+ * <p>The operator does not enable the setting itself. With it, the server counts the page cache as
+ * used memory, and may stop writes although that memory can be reclaimed.
  */
 final class MemoryTrackingRules {
   private static final String TRACKING = "cgroup-mem-tracking";
@@ -34,7 +37,10 @@ final class MemoryTrackingRules {
 
   private MemoryTrackingRules() {}
 
-  /** An explicit {@code false} is the user's decision. */
+  /**
+   * Reports a memory limit that the server does not track. An explicit {@code false} is the user's
+   * decision, and is not reported.
+   */
   private static Stream<RuleMatch> notTracked(RackStorageLayout rack) {
     boolean supported = ServerVersion.ofImage(rack.input().cluster().image()).compareTo(SINCE) >= 0;
     String also =

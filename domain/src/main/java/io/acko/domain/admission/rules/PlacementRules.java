@@ -12,7 +12,10 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Checks that the spec keeps the pods and the replicas as far apart as it suggests. */
+/**
+ * Checks that the pods, and the replicas of each record, are really spread as the racks and
+ * scheduling settings lead the user to expect.
+ */
 final class PlacementRules {
   private static final String PLACEMENT = "spec.rackConfig.replicaPlacement";
   private static final String RACKS = "spec.rackConfig.racks";

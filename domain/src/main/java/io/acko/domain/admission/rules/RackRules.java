@@ -74,7 +74,8 @@ final class RackRules {
   private static Stream<RuleMatch> missing(ValidationInput input) {
     SpecField config = input.spec().at("rackConfig");
     SpecField racks = config.at("racks");
-    // The status names maxIgnorablePods as a remedy, and adding a rack would replace every pod.
+    // Allow maxIgnorablePods without racks. The status recommends that field as a remedy, and
+    // having to add a rack for it would replace every pod.
     boolean needsRacks = racks.isPresent() || !config.at("maxIgnorablePods").isPresent();
     return config.isPresent()
             && needsRacks

@@ -13,7 +13,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Checks that a pod which returns empty can be filled from other replicas. */
+/**
+ * Validates a spec that requests refills. A refill is a restart in which the pod returns with empty
+ * storage and gets its records from the other replicas. These rules check that such replicas exist.
+ */
 final class RefillRules {
   private static final String FIELD = "spec.lifecycle.onPlannedRestart";
   private static final String OR_KEEP = ", or restart without a refill";
@@ -83,8 +86,9 @@ final class RefillRules {
   }
 
   /**
-   * An operation stays in the spec after it has ended. While it runs, each restart counts the
-   * replicas again.
+   * Returns whether the update changes the on-demand operation. Only then is the operation
+   * validated, because it stays in the spec after it has ended. While it runs, the operator counts
+   * the replicas again before each restart.
    */
   private static boolean changesOperation(ValidationInput input) {
     Optional<ValidationInput> before = input.before();

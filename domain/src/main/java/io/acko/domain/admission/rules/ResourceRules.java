@@ -15,7 +15,10 @@ final class ResourceRules {
   private static final List<String> BOUNDS = List.of("requests", "limits");
   private static final List<String> NAMES = List.of("cpu", "memory");
 
-  /** Below a megabyte only, because Kubernetes itself prints 1.2Gi as 1288490188800m. */
+  /**
+   * Matches an amount of memory with the suffix {@code m} (millibytes). It matches only amounts
+   * below a megabyte, because Kubernetes itself prints 1.2Gi as 1288490188800m.
+   */
   private static final Pattern MILLIBYTES = Pattern.compile("(?!0+m)\\d{1,9}(\\.\\d+)?m");
 
   private static final Pattern MISSPELLED_BYTES =

@@ -96,7 +96,10 @@ final class ServerProcessRules {
     return pod.runsAsNonRoot(pod.serverSecurityContext()).orElse(false);
   }
 
-  /** The server assigns the interrupts of the interface to CPUs, which writes to /proc/irq. */
+  /**
+   * Returns whether the container is allowed to pin the server to CPUs. The server assigns the
+   * interrupts of the interface to CPUs, which writes to /proc/irq.
+   */
   private static boolean canPin(RackStorageLayout rack) {
     PodSettings pod = rack.input().cluster().pod();
     return pod.serverSecurityContext().isTrue("privileged")

@@ -12,8 +12,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Detects changes after which a server aborts on its existing files, and changes that lose the
- * system metadata. The preflight pod has no data, so it cannot detect them.
+ * Detects storage changes after which a server would abort on its existing files, or would lose its
+ * system metadata, such as index definitions.
+ *
+ * <p>The operator also tests changes in a short-lived preflight pod. But that pod has no data, so
+ * it cannot detect these problems.
  */
 final class StorageChangeRules {
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
@@ -102,8 +105,9 @@ final class StorageChangeRules {
   }
 
   /**
-   * Prefers the spec in the status, so that a change that was never applied can be reverted. ACKO
-   * records it without the volumes of a template.
+   * Returns the spec with which the volumes were written. It prefers the applied spec in the
+   * status, so that a change that was never applied can be reverted. It skips an applied spec that
+   * lacks the volumes of its template, as the Go operator records it.
    */
   private static Optional<ClusterSpec> written(ValidationInput stored) {
     JsonObject status = stored.object().map("status");
@@ -114,7 +118,10 @@ final class StorageChangeRules {
         .or(() -> Optional.of(stored.cluster()));
   }
 
-  /** The header of a file names its namespace. */
+  /**
+   * Reports a namespace that would use the data file of another namespace. The header of a file
+   * names its namespace.
+   */
   private static Stream<RuleMatch> reused(Change change) {
     return change.then().stream()
         .flatMap(
@@ -142,7 +149,10 @@ final class StorageChangeRules {
                                 now.fileSize().orElseThrow())));
   }
 
-  /** Each start writes a new signature to all files, and requires the previous ones to match. */
+  /**
+   * Reports a namespace that keeps some of its data files and drops others. Each start writes a new
+   * signature to all files, and requires the previous ones to match.
+   */
   private static Stream<RuleMatch> partlyRemoved(Change change) {
     return change.then().stream()
         .flatMap(

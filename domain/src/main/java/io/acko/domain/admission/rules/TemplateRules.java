@@ -86,7 +86,10 @@ final class TemplateRules {
         .filter(storage -> storage.at("localPVRequired").isTrue());
   }
 
-  /** The operator has no RBAC permission to read StorageClasses; ACKO hangs on that read (F093). */
+  /**
+   * The operator has no RBAC permission to read StorageClasses; the Go operator hangs on that read
+   * (F093).
+   */
   private static Stream<RuleMatch> uncheckedClass(SpecField storage) {
     return storage
         .at("storageClassName")

@@ -30,7 +30,10 @@ public record ConfFile(List<ConfItem> items) {
     return new ConfFile(changed(items, List.of(path), change));
   }
 
-  /** Returns the text in ACKO's format: one line per setting, indented with one tab per level. */
+  /**
+   * Returns the text in the Go operator's format: one line per setting, indented with one tab per
+   * level.
+   */
   public String text() {
     StringBuilder out = new StringBuilder();
     write(items, "", out);

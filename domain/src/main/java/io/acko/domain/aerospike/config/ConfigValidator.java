@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  * Validates the Aerospike configuration of every rack against the parameter table for the image's
  * version.
  *
+ * <p>The parameter table lists what a server version accepts in {@code aerospike.conf}.
+ *
  * @param results one result per rack, in rack order
  */
 public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> results) {

@@ -5,10 +5,12 @@ import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 
 /**
- * Which of two copies of a record wins when nodes merge their data (server 8.1.2).
+ * Finds the namespaces in which an old copy of a record can replace a newer one (server 8.1.2).
  *
- * <p>By default the server keeps the copy with more updates. A key that is deleted and written
- * again starts counting at 1, so the old copy of a returning node replaces it.
+ * <p>When an Aerospike node returns, the cluster may have two copies of a record. By default it
+ * keeps the copy with the higher generation, which is the number of updates. If a client has
+ * deleted the record and written it again in the meantime, the count has restarted at 1. The old
+ * copy then wins.
  */
 public final class ConflictResolution {
   /** The namespace parameter. */

@@ -17,8 +17,9 @@ public record HeartbeatTiming(Duration interval, long timeout, Duration latency)
   private static final long MAX_QUANTUM_MILLIS = 5_000;
 
   /**
-   * Returns the longest time from the failure of a node to a new cluster key. Its heartbeat
-   * expires, and the principal acts within one quantum interval, computed as by server 8.1.2.
+   * Returns the longest time from the failure of an Aerospike node until the others form a new
+   * cluster. First the node's heartbeat expires. The leading node (the principal) then reacts
+   * within one "quantum interval", which is computed here as in server 8.1.2.
    */
   public Duration detectionTime() {
     Duration expiry = interval.multipliedBy(timeout);

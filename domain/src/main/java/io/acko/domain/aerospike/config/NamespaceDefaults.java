@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 public final class NamespaceDefaults {
   private static final String NSUP_PERIOD = "nsup-period";
 
-  /** As in the official image. With the server's default of 0, it refuses writes with a TTL. */
+  /**
+   * How often the server removes expired records; the same value as in the official image. With its
+   * own default of 0, the server refuses writes with a TTL.
+   */
   private static final int NSUP_PERIOD_SECONDS = 120;
 
   private NamespaceDefaults() {}

@@ -11,11 +11,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Node IDs that put the two replicas of every partition into different racks (ADR 0091).
+ * Computes Aerospike node IDs that put the two replicas of every partition into different racks
+ * (ADR 0091).
  *
- * <p>The server orders the nodes of a partition by the FNV-1a hash of their IDs (8.1.2). Two nodes
- * with the same hash are always neighbours, so with replication factor 2 they hold the same
- * partitions.
+ * <p>Community Edition ignores racks when it places replicas. It orders the nodes for each
+ * partition by the FNV-1a hash of their IDs (server 8.1.2). Two nodes with the same hash are always
+ * neighbours in that order, so with replication factor 2 they hold the same partitions. This class
+ * therefore pairs pods from different racks, and gives each pair two IDs with the same hash.
  */
 public final class PairedNodeIds {
   /** The variable of the init container that lists the IDs of a rack's pods by ordinal. */
@@ -47,8 +49,8 @@ public final class PairedNodeIds {
   }
 
   /**
-   * Returns how many equal shares the data has on the fullest of these nodes. When a node is
-   * without its partner, only one node of each other pair takes over replicas.
+   * Returns N such that the fullest of these nodes holds 1/N of the data. The data is uneven when a
+   * node lacks its partner, because only one node of each other pair then takes over replicas.
    */
   public static int shares(List<Reading<String>> nodeIds, int replicas) {
     List<Long> hashes =
@@ -62,10 +64,12 @@ public final class PairedNodeIds {
   }
 
   /**
-   * The IDs derive from both pods, so no change of the racks gives a running pod's ID to another.
+   * Returns the ID of one pod. It is derived from both pods of the pair, so that no change of the
+   * racks gives the ID of a running pod to another pod.
    */
   private static String id(int slot, List<Integer> racks) {
-    // One ID of a pair is always the master. With an even number of racks, they must take turns.
+    // The same ID of a pair always holds the master replicas. With an even number of racks, the
+    // racks must take turns in getting that ID.
     int pair = slot / 2;
     int first = 2 * pair + (racks.size() % 2 == 0 ? 2 * pair / racks.size() % 2 : 0);
     long id = Long.parseUnsignedLong(JsonDigest.of(pod(first, racks) + pod(first ^ 1, racks)), 16);

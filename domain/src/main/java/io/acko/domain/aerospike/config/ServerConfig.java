@@ -64,8 +64,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns the configuration hash. It equals ACKO's, so that running pods keep their annotation.
-   * Addresses and mesh seeds are excluded, so scaling restarts no pod.
+   * Returns the configuration hash. It equals the Go operator's, so that running pods keep their
+   * annotation. Addresses and mesh seeds are excluded, so scaling restarts no pod.
    *
    * <p>In a cluster whose {@code min-cluster-size} the operator calculates, that setting is
    * excluded too. The user edits it to end an outage, and no pod must restart for that.
@@ -86,7 +86,7 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   /**
    * Returns the configured number of a port, for containers and Services. The operator reads it
-   * from the pod to reach the server; ACKO's pods always declare 3000 (F120).
+   * from the pod to reach the server; the Go operator's pods always declare 3000 (F120).
    */
   public int number(ServerPort port) {
     return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());
@@ -237,8 +237,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * A server on the host network would advertise every interface, such as a bridge that all
-   * machines have.
+   * Restricts a server on the host network to one address, unless the user has set one. A server on
+   * the host network would advertise every interface, such as a bridge that all machines have.
    */
   private static JsonObject withOneHostAddress(
       JsonObject config, ObjectNames names, ClusterSpec spec) {

@@ -11,7 +11,10 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** Determines the impact of changing one parameter, from the parameter table. */
+/**
+ * Determines what the change of one parameter requires of a running cluster, for example a {@code
+ * set-config} command or a restart. It looks the parameter up in the {@link ParameterTable}.
+ */
 record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedConfig after) {
   private static final String NAMESPACE = "namespace";
   private static final String SET = "namespace/set";
@@ -52,7 +55,8 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
     if (!parameter.isDynamic(isBacked(key.section()))) {
       return change(key, ChangeImpact.RESTART, "the parameter is static");
     }
-    // set-config accepts some values that fail at startup, so the preflight must test this one.
+    // set-config accepts some values with which the server cannot start. So this value must first
+    // be tested in a separate pod, the preflight pod.
     if (table.mayLackValuesOf(parameter)
         && after
             .value(key)

@@ -24,7 +24,10 @@ final class DynamicChangeLimits {
     };
   }
 
-  /** If a benchmark stays enabled, no order of commands works. */
+  /**
+   * Returns whether a benchmark is enabled both before and after the change. The server changes the
+   * unit of its histograms only while all benchmarks are off, so no order of commands would work.
+   */
   private static boolean staysOn(FlattenedConfig before, FlattenedConfig after) {
     Optional<String> on = Optional.of(String.valueOf(true));
     List<ParameterKey> benchmarks =

@@ -11,9 +11,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The values that a server reports for its dynamic parameters if no user has changed them. */
+/**
+ * The values that a running server should report for the parameters that can change at runtime.
+ * Comparing them with the reported values reveals changes that a user has made directly on the
+ * server.
+ */
 public final class ExpectedConfig {
-  /** The operator itself changes the first two on running servers. An MTU of 0 is computed. */
+  /**
+   * The parameters that may differ from the file. The operator itself changes the first two on
+   * running servers, and the server replaces an MTU of 0 with a computed value.
+   */
   private static final Set<String> NOT_COMPARED =
       Set.of("min-cluster-size", "replication-factor", "mtu");
 

@@ -9,8 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The log levels of one sink, in a form that is the same for a file and for a running server. The
- * server reports a level for each of about 65 contexts, and none for {@code any}.
+ * The log levels of one log destination (a sink), in a form that allows comparing a configuration
+ * file with a running server.
+ *
+ * <p>A file can set the level of all server modules (contexts) at once, with {@code any}. A running
+ * server instead reports a level for each of about 65 contexts. Both are converted to the same
+ * list.
  *
  * @param assignments {@code any=LEVEL} with the most frequent level, then each context that differs
  */

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Identifies a section by its context in the parameter table and by its user-defined labels.
+ * Identifies one section of {@code aerospike.conf}, such as {@code namespace test}. The context is
+ * the kind of section, such as {@code namespace} or {@code network/heartbeat}. The labels, such as
+ * {@code test}, distinguish sections of the same kind.
  *
  * @param labels the name and label of each enclosing section, outermost first
  */

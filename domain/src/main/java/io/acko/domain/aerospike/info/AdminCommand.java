@@ -56,7 +56,10 @@ public sealed interface AdminCommand {
    */
   record Recluster() implements AdminCommand {}
 
-  /** Removes the cutoff of the last eviction from the whole cluster, also for later starts. */
+  /**
+   * Makes the whole cluster forget the expiration time up to which it has last evicted records.
+   * Unlike the other commands, its effect outlasts a restart.
+   */
   record EvictionReset(String namespace) implements AdminCommand {}
 
   /** Returns the info command to send. */

@@ -92,7 +92,10 @@ public final class InfoCommand<T> {
     return again < 0 ? text : text.substring(0, again);
   }
 
-  /** A switch would hash the whole response, which can have thousands of characters. */
+  /**
+   * Recognizes errors that have no error prefix. It avoids a switch, which would hash a response of
+   * possibly thousands of characters.
+   */
   private static Optional<InfoErrorCode> unmarked(String raw) {
     if (raw.equals("type=unknown") || raw.equals("ns_type=unknown")) {
       return Optional.of(InfoErrorCode.NAMESPACE);

@@ -61,9 +61,9 @@ public final class InfoCommands {
   private InfoCommands() {}
 
   /**
-   * Returns the command for the records in the last TTL histogram of a namespace; 0 if any had a
-   * TTL. The server builds it at its start and once per {@code nsup-hist-period}, unless the
-   * namespace is empty (8.1.2).
+   * Returns the command that counts the records in the last TTL histogram of a namespace. The count
+   * is 0 if any record had a TTL. The server builds the histogram at its start and once per {@code
+   * nsup-hist-period}, unless the namespace is empty (8.1.2).
    */
   public static InfoCommand<Long> histogramWithoutTtls(String namespace) {
     return new InfoCommand<>(

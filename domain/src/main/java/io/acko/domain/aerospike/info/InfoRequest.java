@@ -9,7 +9,10 @@ import java.util.function.UnaryOperator;
 /** Several info commands that are sent in one request. */
 public record InfoRequest(List<InfoCommand<?>> commands) {
 
-  /** The statistics of 128 devices fit. Only the list of sets is longer, at 250 bytes each. */
+  /**
+   * The length limit of a response. It is enough for the statistics of 128 devices. Only the list
+   * of sets can be longer, because each set takes 250 bytes.
+   */
   private static final int MAX_RESPONSE_LENGTH = 128 * 1024;
 
   public InfoRequest {

@@ -5,12 +5,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Asks the agent in a pod to change the migration settings of its server for a while (ADR 0096).
+ * A request to speed up or hold the migrations of one server for a while. The migration agent, a
+ * script beside the server, carries it out (ADR 0096).
  *
- * <p>A request is a reserved value of {@code migrate-max-num-incoming}, because the info port is
- * the only channel that the operator and the other pods share. A request for speed stays until the
- * agent has restored all settings. A request for a hold is replaced with 0 when the agent confirms
- * it. The header of {@code migration-agent.sh} describes the protocol.
+ * <p>A hold is a pause of migrations while a pod is away. It is used when the other Aerospike nodes
+ * have no room for a copy of that pod's records.
+ *
+ * <p>Both the operator and other pods send requests, and the server's info port is the only channel
+ * that they share. The sender therefore sets {@code migrate-max-num-incoming} to a reserved value,
+ * which the agent reads. The value of a request for speed stays until the agent has restored all
+ * settings. The agent confirms a hold by replacing the value with 0. The header of {@code
+ * migration-agent.sh} describes the protocol.
  *
  * @param value the value of {@link #INCOMING}
  */

@@ -6,6 +6,8 @@ import java.util.Set;
 /**
  * A parameter in the parameter table.
  *
+ * <p>The parameter table lists what a server version accepts in {@code aerospike.conf}.
+ *
  * @param context the enclosing sections, such as {@code network/heartbeat}
  * @param unit the unit of a bare number; empty for a count
  * @param maxOccurrences how often the parameter may occur in one section

@@ -6,6 +6,8 @@ import java.util.Optional;
 /**
  * A section in the parameter table.
  *
+ * <p>The parameter table lists what a server version accepts in {@code aerospike.conf}.
+ *
  * @param context the enclosing sections; empty at the top level
  * @param plural the key under which the spec lists several of these sections, if any
  * @param since the first server version that supports it; empty if all versions of the table do

@@ -16,9 +16,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The parameters, sections and removed names of {@code aerospike.conf} for one server version.
+ * The parameter table: the parameters and sections that one server version accepts in {@code
+ * aerospike.conf}, and the names that it no longer accepts.
  *
- * <p>Each table file says whether it was measured.
+ * <p>Each table is loaded from a resource file, which states whether its rows were measured on a
+ * real server.
  */
 public final class ParameterTable {
   private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
@@ -75,10 +77,11 @@ public final class ParameterTable {
   }
 
   /**
-   * Returns whether the server is newer than the source of this table, if only by a patch release.
+   * Returns whether the server may have settings that this table lacks. That is the case if the
+   * server is newer than the release from which the table was taken, even by a patch release.
    *
-   * <p>A short tag such as 8.1 follows the newest patch release, so it counts as newer. An image
-   * without a version does not, because it may be of any age.
+   * <p>A short image tag such as 8.1 follows the newest patch release, so it counts as newer. An
+   * image without a version does not, because it may be of any age.
    */
   public boolean mayLackSettings() {
     return !version.equals(ServerVersion.NEWEST) && version.compareTo(source()) > 0;

@@ -17,7 +17,10 @@ public final class Replacements {
   private static final String MEMORY_EVICTION =
       "replace it with storage-engine.evict-used-pct for data in memory, or with evict-indexes-memory-pct and indexes-memory-budget for data on disk";
 
-  /** A storage engine without a type stands for both types. */
+  /**
+   * The advice by the path of the setting. A path with {@code storage-engine} applies to both the
+   * memory and the device engine.
+   */
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
           Map.entry("service/scan-max-done", "rename it to query-max-done"),

@@ -96,13 +96,17 @@ final class ConfigStanzaReader {
     };
   }
 
-  /** A server that is newer than the table's source may know a well-formed name that it lacks. */
+  /**
+   * Returns whether an unknown name is passed on to the server instead of being rejected. A server
+   * that is newer than the parameter table may know names that the table lacks.
+   */
   private boolean isLeftToServer(ConfigLocation location, List<String> words, JsonValue value) {
     String name = words.getFirst();
     boolean wellFormed =
         NAME.matcher(name).matches()
             && (words.size() == 1 || (words.size() == 2 && value instanceof JsonObject));
-    // Such as storage-engine-memory. The diff would take its contents for those of the engine.
+    // A name such as storage-engine-memory exists only inside the table. If it were passed on, the
+    // diff would mistake its contents for those of the storage engine.
     boolean isTableKey = table.section(location.context(), name).isPresent();
     return table.mayLackSettings()
         && wellFormed
@@ -111,7 +115,11 @@ final class ConfigStanzaReader {
         && !isNetworkAddress(location, name, value);
   }
 
-  /** The preflight pod omits seeds, addresses and their placeholders, so it cannot test them. */
+  /**
+   * Returns whether a setting is a network address. Unknown settings are tested in a separate
+   * preflight pod, but that pod omits seeds, addresses and their placeholders, so it cannot test
+   * these.
+   */
   private static boolean isNetworkAddress(ConfigLocation location, String name, JsonValue value) {
     return location.path(name).startsWith("network.")
         && (name.endsWith("address")

@@ -25,8 +25,10 @@ final class ConfigValueReader {
   private static final int MAX_SHOWN_LENGTH = 100;
 
   /**
-   * The preflight pod replaces these values, so it cannot test them. Like the parameters with a
-   * flag, which the operator interprets, they must be valid for every server.
+   * Parameters whose values must be valid according to the parameter table, even for a newer
+   * server. Other doubtful values are tested in a separate preflight pod, but that pod replaces
+   * these. Parameters with a flag are checked just as strictly, because the operator interprets
+   * them.
    */
   private static final Set<String> NOT_IN_PREFLIGHT = Set.of("filesize", "min-cluster-size");
 

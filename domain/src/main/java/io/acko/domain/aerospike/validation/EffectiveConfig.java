@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A configuration with ACKO's defaults applied and legacy settings translated.
+ * A configuration with the Go operator's defaults applied and legacy settings translated.
  *
  * <p>It is used only for rendering and validation. The configuration hash is computed from what the
  * user wrote.
@@ -28,7 +28,10 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
     findings = List.copyOf(findings);
   }
 
-  /** Applies defaults and translations. An absent configuration becomes ACKO's minimal one. */
+  /**
+   * Applies defaults and translations. An absent configuration becomes the Go operator's minimal
+   * one.
+   */
   public static EffectiveConfig of(
       Optional<JsonObject> written, String clusterName, ParameterTable table) {
     List<ValidationFinding> findings = new ArrayList<>();

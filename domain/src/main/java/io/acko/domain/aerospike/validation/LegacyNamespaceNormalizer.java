@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Translates the legacy namespace settings that ACKO's samples and templates use.
+ * Translates the legacy namespace settings that the Go operator's samples and templates use.
  *
- * <p>ACKO admits them, although the server rejects them at startup. They are translated with a
- * warning, so that existing resources still apply.
+ * <p>The Go operator admits them, although the server rejects them at startup. They are translated
+ * with a warning, so that existing resources still apply.
  */
 final class LegacyNamespaceNormalizer {
   private static final String DATA_SIZE = "data-size";
@@ -85,7 +85,8 @@ final class LegacyNamespaceNormalizer {
   }
 
   /**
-   * A memory engine without file or device needs a data-size; one in the namespace is moved to it.
+   * Gives a memory engine without a file or device the {@code data-size} that it needs. If the user
+   * has set {@code data-size} directly in the namespace, it is moved into the engine.
    */
   private JsonObject sized(String path, JsonObject engine, Optional<JsonValue> misplaced) {
     boolean needs =

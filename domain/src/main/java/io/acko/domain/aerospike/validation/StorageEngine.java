@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.validation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 
-/** Reads the storage engine of a namespace in the same way as ACKO. */
+/** Reads the storage engine of a namespace in the same way as the Go operator. */
 final class StorageEngine {
   static final String SECTION = "storage-engine";
   static final String MEMORY = "memory";

@@ -68,7 +68,11 @@ final class UnknownParameterHints {
         .isPresent();
   }
 
-  /** A parameter of another engine or sink type is already in the right section of the spec. */
+  /**
+   * Returns the advice for a parameter that belongs elsewhere. If it belongs to another type of
+   * storage engine or log sink, it is already in the right section of the spec, and moving it would
+   * not help.
+   */
   private static String misplaced(ConfigLocation location, List<String> contexts) {
     List<String> sections = contexts.stream().map(ConfigLocation::describe).distinct().toList();
     if (!sections.contains(location.description())) {

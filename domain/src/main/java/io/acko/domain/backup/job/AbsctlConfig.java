@@ -10,7 +10,9 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.RestoreSpec;
 
 /**
- * Writes the configuration files of absctl, Aerospike's tool for backup and restore. The Jobs use files instead of command-line arguments, so that an Azure account key never appears on a command line.
+ * Writes the configuration files of absctl, Aerospike's tool for backup and restore. The Jobs use
+ * files instead of command-line arguments, so that an Azure account key never appears on a command
+ * line.
  */
 final class AbsctlConfig {
   static final String DEFAULT_REGION = "us-east-1";

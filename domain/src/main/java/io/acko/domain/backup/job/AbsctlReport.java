@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The numbers of records, indexes and other items that absctl, Aerospike's tool for backup and restore, reports in its last log line.
+ * The numbers of records, indexes and other items that absctl, Aerospike's tool for backup and
+ * restore, reports in its last log line.
  */
 record AbsctlReport(JsonObject fields) {
 
   /**
-   * The purposes for which a Job runs absctl. Each has a directory below {@code plan/} for its configuration, and one below {@code facts/} for its output.
+   * The purposes for which a Job runs absctl. Each has a directory below {@code plan/} for its
+   * configuration, and one below {@code facts/} for its output.
    */
   enum Run {
     BACKUP("backup", "files-written", "bytes-written", "s-index-read"),

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The definition of a user-defined function (UDF) or a secondary index in an Aerospike backup file ({@code .asb}). In its strings, each character stands for one byte of the file.
+ * The definition of a user-defined function (UDF) or a secondary index in an Aerospike backup file
+ * ({@code .asb}). In its strings, each character stands for one byte of the file.
  */
 sealed interface AsbDefinition {
 

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes the start of an Aerospike backup file ({@code .asb}), which defines secondary indexes and user-defined functions (UDFs). It supports the forms that the restore tool absctl 1.1.0 accepts.
+ * Reads and writes the start of an Aerospike backup file ({@code .asb}), which defines secondary
+ * indexes and user-defined functions (UDFs). It supports the forms that the restore tool absctl
+ * 1.1.0 accepts.
  *
  * <p>A UDF need not be valid UTF-8, so each character of a string stands for one byte of the file.
  */

@@ -31,7 +31,8 @@ public record BackupJob(
   }
 
   /**
-   * The {@code acko.io/v1alpha1} resource that controls the Job. The kind is empty if the CLI has started the Job.
+   * The {@code acko.io/v1alpha1} resource that controls the Job. The kind is empty if the CLI has
+   * started the Job.
    */
   public record Owner(String kind, String name, Uid uid) {}
 }

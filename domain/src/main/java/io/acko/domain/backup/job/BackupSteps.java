@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The two decisions inside a backup Job. Before Aerospike's backup tool absctl runs, {@link #plan} chooses the directory and configures the tool. Afterwards, {@link #judge} checks whether the backup is complete.
+ * The two decisions inside a backup Job. Before Aerospike's backup tool absctl runs, {@link #plan}
+ * chooses the directory and configures the tool. Afterwards, {@link #judge} checks whether the
+ * backup is complete.
  */
 final class BackupSteps {
   /** How {@code back-up.sh} notes a bin in the sample that absctl could not read. */
@@ -63,7 +65,9 @@ final class BackupSteps {
   }
 
   /**
-   * Decides whether the backup is complete, by comparing what absctl wrote with what it could read back. The exit code is not enough, because absctl can exit with 0 after it has skipped an unreadable file.
+   * Decides whether the backup is complete, by comparing what absctl wrote with what it could read
+   * back. The exit code is not enough, because absctl can exit with 0 after it has skipped an
+   * unreadable file.
    */
   JobPlan judge() {
     List<BackupData.Namespace> namespaces = new ArrayList<>();
@@ -159,7 +163,8 @@ final class BackupSteps {
   }
 
   /**
-   * Warns about a user-defined function (UDF) whose name a restore would refuse. A client chooses the names of UDFs, and absctl cannot leave a single one out.
+   * Warns about a user-defined function (UDF) whose name a restore would refuse. A client chooses
+   * the names of UDFs, and absctl cannot leave a single one out.
    */
   private Optional<String> udfWarning() {
     return UDF_NAME

@@ -7,7 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The input of a {@link JobStep}. The shell scripts in the earlier containers of a Job write what they observe, such as the list of backup files, into the directory {@code facts/}. This record holds those files.
+ * The input of a {@link JobStep}. The shell scripts in the earlier containers of a Job write what
+ * they observe, such as the list of backup files, into the directory {@code facts/}. This record
+ * holds those files.
  *
  * @param files the text of each file by its path below {@code facts/}
  */
@@ -23,7 +25,8 @@ record JobFacts(Map<String, String> files) {
   }
 
   /**
-   * Returns the files of the backup store. A manifest that was listed but could not be downloaded gets an empty text, and so counts as unreadable.
+   * Returns the files of the backup store. A manifest that was listed but could not be downloaded
+   * gets an empty text, and so counts as unreadable.
    */
   StoreContents store() {
     if (!files.containsKey("listing")) {

@@ -240,7 +240,8 @@ public final class JobManifest {
   }
 
   /**
-   * Builds a container that runs a step in the operator's image. It sets only the arguments. The image's own entrypoint has the options that fit the JVM to the memory limit.
+   * Builds a container that runs a step in the operator's image. It sets only the arguments. The
+   * image's own entrypoint has the options that fit the JVM to the memory limit.
    */
   private JsonObject decide(JobStep step) {
     String directory =

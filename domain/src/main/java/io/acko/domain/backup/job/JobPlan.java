@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The output of a {@link JobStep}: either instructions for the later containers of the Job, or the Job's result.
+ * The output of a {@link JobStep}: either instructions for the later containers of the Job, or the
+ * Job's result.
  *
  * @param files the instructions for the later containers, by their path below {@code plan/}
  * @param report the termination message; empty unless the Job ends with this step
@@ -46,7 +47,8 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
   }
 
   /**
-   * Converts a decision into a plan. If the store must be changed first, this step does not report the result. The later container that makes the changes reports it.
+   * Converts a decision into a plan. If the store must be changed first, this step does not report
+   * the result. The later container that makes the changes reports it.
    */
   static JobPlan of(StoreDecisions.Decision decision) {
     String report = JobReport.text(decision.result());

@@ -19,9 +19,12 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * Writes and parses the termination message with which a Job's container passes its {@link JobResult} to the operator. A success is JSON. A failure has the form {@code REASON MESSAGE}, which a shell script can write too.
+ * Writes and parses the termination message with which a Job's container passes its {@link
+ * JobResult} to the operator. A success is JSON. A failure has the form {@code REASON MESSAGE},
+ * which a shell script can write too.
  *
- * <p>The kubelet divides 12 KiB equally among the containers of a pod, and cuts each message to its share. The size limits in this class still fit if two more containers are injected into the pod.
+ * <p>The kubelet divides 12 KiB equally among the containers of a pod, and cuts each message to its
+ * share. The size limits in this class still fit if two more containers are injected into the pod.
  */
 public final class JobReport {
   static final int MAX_LISTED = 18;

@@ -21,7 +21,8 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * Describes the task of a Job to its {@link JobStep} containers. They receive it as JSON in an environment variable.
+ * Describes the task of a Job to its {@link JobStep} containers. They receive it as JSON in an
+ * environment variable.
  *
  * @param ownerUid the UID of the resource that has started the Job
  */
@@ -32,8 +33,9 @@ public record JobRequest(
   public static final String VARIABLE = "REQUEST";
 
   /**
-   * The version of the data format. Increase it when an image of the previous version would misread the request, the facts or the
-   * plan. The CLI and the image that it runs can have different versions.
+   * The version of the data format. Increase it when an image of the previous version would misread
+   * the request, the facts or the plan. The CLI and the image that it runs can have different
+   * versions.
    */
   private static final int FORMAT = 1;
 

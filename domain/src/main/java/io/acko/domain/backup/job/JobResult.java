@@ -31,7 +31,9 @@ public sealed interface JobResult {
   record RestoredNamespace(String name, long written, long expired, long existed) {}
 
   /**
-   * The backups of a schedule that its retention may delete, in the order of deletion: first the superseded backups, then the good ones, each oldest first. The newer backups may be missing from the list, because it must fit into a termination message.
+   * The backups of a schedule that its retention may delete, in the order of deletion: first the
+   * superseded backups, then the good ones, each oldest first. The newer backups may be missing
+   * from the list, because it must fit into a termination message.
    *
    * @param completeCount their number, including those that are not listed
    * @param unconfirmed the newest backup of the cluster, unless it is good
@@ -53,7 +55,8 @@ public sealed interface JobResult {
   record Described(int count, List<List<String>> rows) implements JobResult {}
 
   /**
-   * The backups are deleted, except for the skipped ones. Those must stay, because the store has changed since they were selected.
+   * The backups are deleted, except for the skipped ones. Those must stay, because the store has
+   * changed since they were selected.
    */
   record Deleted(List<BackupId> skipped) implements JobResult {}
 

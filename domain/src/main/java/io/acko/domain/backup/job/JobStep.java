@@ -12,7 +12,10 @@ import java.util.function.IntFunction;
 /**
  * The steps of a backup, restore or retention Job that make decisions (ADR 0082).
  *
- * <p>The containers of a Job run one after the other. Containers with shell scripts access the backup store and the servers. Between them, containers with the operator's image run these steps. Each step is a pure function from what the scripts have observed ({@link JobFacts}) to what they do next ({@link JobPlan}).
+ * <p>The containers of a Job run one after the other. Containers with shell scripts access the
+ * backup store and the servers. Between them, containers with the operator's image run these steps.
+ * Each step is a pure function from what the scripts have observed ({@link JobFacts}) to what they
+ * do next ({@link JobPlan}).
  */
 public enum JobStep {
   PLAN_BACKUP,
@@ -27,7 +30,9 @@ public enum JobStep {
   public static final String COMMAND = "job-step";
 
   /**
-   * The most bytes that are read from the start of a backup file ({@code .asb}), both before and after decompression. The same limit applies to the total size of a namespace's UDF and index definitions.
+   * The most bytes that are read from the start of a backup file ({@code .asb}), both before and
+   * after decompression. The same limit applies to the total size of a namespace's UDF and index
+   * definitions.
    */
   public static final int MAX_HEAD_BYTES = 8 * 1024 * 1024;
 
@@ -46,7 +51,9 @@ public enum JobStep {
    *
    * @param variables those of the container
    * @param files the text of each file below {@code facts/} by its path
-   * @param heads returns the decompressed start of the n-th file that {@code facts/heads} lists, counted from 0, with one character for each byte. The files are read on demand, because together they may not fit into memory.
+   * @param heads returns the decompressed start of the n-th file that {@code facts/heads} lists,
+   *     counted from 0, with one character for each byte. The files are read on demand, because
+   *     together they may not fit into memory.
    */
   public static JobPlan run(
       String name,

@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A backup that was made without the operator, directly with Aerospike's tools asbackup or absctl. It has no {@code manifest.json}. Its files are in the source directory of the restore, or in the direct subdirectories.
+ * A backup that was made without the operator, directly with Aerospike's tools asbackup or absctl.
+ * It has no {@code manifest.json}. Its files are in the source directory of the restore, or in the
+ * direct subdirectories.
  */
 record PlainBackup(List<Files> namespaces) {
   private static final Pattern HEADER = Pattern.compile("Version [^\n]*\n# namespace ([^\n]+)");

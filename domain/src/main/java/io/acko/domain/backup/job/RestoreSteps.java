@@ -21,7 +21,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * The two decisions inside a restore Job. Before Aerospike's restore tool absctl runs, {@link #plan} verifies the backup and configures the tool. Afterwards, {@link #judge()} checks that every record is accounted for.
+ * The two decisions inside a restore Job. Before Aerospike's restore tool absctl runs, {@link
+ * #plan} verifies the backup and configures the tool. Afterwards, {@link #judge()} checks that
+ * every record is accounted for.
  */
 final class RestoreSteps {
   private final JobRequest request;
@@ -101,7 +103,9 @@ final class RestoreSteps {
   }
 
   /**
-   * Adds the runs of absctl that write to the cluster. absctl reads the UDF and index definitions from a checked copy, and not from the store. An attacker who replaces a file after the check therefore cannot inject an info command.
+   * Adds the runs of absctl that write to the cluster. absctl reads the UDF and index definitions
+   * from a checked copy, and not from the store. An attacker who replaces a file after the check
+   * therefore cannot inject an info command.
    */
   private JobPlan withRestores(
       Map<String, String> start, List<Files> selected, AbsctlConfig absctl) {
@@ -222,7 +226,8 @@ final class RestoreSteps {
   }
 
   /**
-   * Fails if not all UDFs and indexes were restored. The Job has searched only the start of some files for them, whereas the expected counts cover all files.
+   * Fails if not all UDFs and indexes were restored. The Job has searched only the start of some
+   * files for them, whereas the expected counts cover all files.
    */
   private Optional<JobResult> missingDefinitions(Expected expected) {
     Contents restored =

@@ -30,7 +30,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which files a Job writes to or deletes from a backup store, and which result the Job reports. A store is the bucket, Azure container or PVC that holds the backups. This class works on a listing of the store, and does no I/O itself.
+ * Decides which files a Job writes to or deletes from a backup store, and which result the Job
+ * reports. A store is the bucket, Azure container or PVC that holds the backups. This class works
+ * on a listing of the store, and does no I/O itself.
  */
 public final class StoreDecisions {
 
@@ -57,7 +59,9 @@ public final class StoreDecisions {
   }
 
   /**
-   * Returns the operations that remove the directories of the owner's earlier failed attempts. The backup continues even if a removal fails. This method needs only the names of the files, and no manifest.
+   * Returns the operations that remove the directories of the owner's earlier failed attempts. The
+   * backup continues even if a removal fails. This method needs only the names of the files, and no
+   * manifest.
    *
    * @param owner as in {@link StoreLayout#ownerFile}
    */
@@ -111,7 +115,8 @@ public final class StoreDecisions {
   }
 
   /**
-   * Removes the values of environment variables from the copy of the spec. A variable can hold a password, and more people may read the store than the spec.
+   * Removes the values of environment variables from the copy of the spec. A variable can hold a
+   * password, and more people may read the store than the spec.
    */
   static JsonValue withoutEnvValues(String field, JsonValue value) {
     if (value instanceof JsonArray list) {
@@ -126,7 +131,8 @@ public final class StoreDecisions {
   }
 
   /**
-   * Finds the backup to restore. The result is {@code NoBackup} only if the store has no backup of any cluster.
+   * Finds the backup to restore. The result is {@code NoBackup} only if the store has no backup of
+   * any cluster.
    */
   public JobResult find(JobTask.Find task) {
     if (task.backup().isPresent()) {

@@ -17,22 +17,26 @@ import java.util.stream.Stream;
 /**
  * The backups of one cluster in a backup store, and which of them can be trusted (ADR 0092).
  *
- * <p>A backup of a cluster that has lost its data completes like any other, but it must not replace the older backups. Each new backup is therefore compared with the earlier ones. It is <em>good</em> unless, for example, the cluster was recreated, has reported a data loss, or has far fewer records. The user can <em>confirm</em> a backup that is not good, and so declare that its data is right. {@link BackupState} lists all states.
+ * <p>A backup of a cluster that has lost its data completes like any other, but it must not replace
+ * the older backups. Each new backup is therefore compared with the earlier ones. It is
+ * <em>good</em> unless, for example, the cluster was recreated, has reported a data loss, or has
+ * far fewer records. The user can <em>confirm</em> a backup that is not good, and so declare that
+ * its data is right. {@link BackupState} lists all states.
  *
- * <p>If a backup is unreadable and its cluster is unknown, it is included in the history of every cluster.
+ * <p>If a backup is unreadable and its cluster is unknown, it is included in the history of every
+ * cluster.
  */
 public final class BackupHistory {
 
   /** A restore of a whole backup that a cluster has completed since its last loss. */
   public record Restore(BackupId backup, Instant startedAt) {}
 
-  /**
-   * The backups that are not dated in the future, oldest first.
-   */
+  /** The backups that are not dated in the future, oldest first. */
   private final List<StoredBackup> past;
 
   /**
-   * The backups that are dated in the future. Their real order among the others is unknown, so they keep the state that their manifest records.
+   * The backups that are dated in the future. Their real order among the others is unknown, so they
+   * keep the state that their manifest records.
    */
   private final List<StoredBackup> future;
 
@@ -179,22 +183,23 @@ public final class BackupHistory {
         state, line, previous.map(StoredBackup::id), confirmed, kept, superseded);
   }
 
-  /**
-   * Returns the latest consecutive backups that have too few records, newest first.
-   */
+  /** Returns the latest consecutive backups that have too few records, newest first. */
   private Stream<StoredBackup> dip() {
     return past.reversed().stream().takeWhile(one -> one.state() == BackupState.RECORDS_DROPPED);
   }
 
   /**
-   * Returns the backup with which a new backup is compared. If all backups are dated in the future, it returns one of those. Otherwise a wrong clock would make the new backup look like the first one, which is good without a comparison.
+   * Returns the backup with which a new backup is compared. If all backups are dated in the future,
+   * it returns one of those. Otherwise a wrong clock would make the new backup look like the first
+   * one, which is good without a comparison.
    */
   private Optional<StoredBackup> newest() {
     return Stream.concat(past.reversed().stream(), future.reversed().stream()).findFirst();
   }
 
   /**
-   * Returns whether the cluster has restored the last good backup, and no backup was made since. Only the first backup after a restore counts as the successor of the restored backup.
+   * Returns whether the cluster has restored the last good backup, and no backup was made since.
+   * Only the first backup after a restore counts as the successor of the restored backup.
    */
   private boolean isOfLastGood(Restore restore) {
     return lastGood().map(StoredBackup::id).equals(Optional.of(restore.backup()))
@@ -222,7 +227,8 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns whether enough backups are readable to decide that the number of records has recovered. An unreadable backup after the last good one may have had the most records.
+   * Returns whether enough backups are readable to decide that the number of records has recovered.
+   * An unreadable backup after the last good one may have had the most records.
    */
   private boolean canJudgeRecovery() {
     return toRestore().equals(lastGood())
@@ -230,7 +236,9 @@ public final class BackupHistory {
   }
 
   /**
-   * Takes a backup that had too few records, and returns whether a readable backup still proves that drop. If the larger backup was damaged or deleted, the number of records would wrongly seem to have recovered.
+   * Takes a backup that had too few records, and returns whether a readable backup still proves
+   * that drop. If the larger backup was damaged or deleted, the number of records would wrongly
+   * seem to have recovered.
    */
   private boolean stillShowsDrop(BackupManifest dropped) {
     Optional<BackupId> since = dropped.lineage().confirmed();
@@ -252,14 +260,17 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns whether a good backup can follow one in this state without any action by the user. Of the states that are not good, only a drop in records can end by itself.
+   * Returns whether a good backup can follow one in this state without any action by the user. Of
+   * the states that are not good, only a drop in records can end by itself.
    */
   private static boolean isUninterrupted(BackupState state) {
     return state.isGood() || state == BackupState.RECORDS_DROPPED;
   }
 
   /**
-   * Returns the backups with whose record counts a new backup is compared. These are all backups that it could replace, except those from before the last confirmed one. A comparison with only the previous backup would miss a gradual loss.
+   * Returns the backups with whose record counts a new backup is compared. These are all backups
+   * that it could replace, except those from before the last confirmed one. A comparison with only
+   * the previous backup would miss a gradual loss.
    */
   private List<StoredBackup> references() {
     return Stream.concat(
@@ -280,9 +291,17 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns the writes that mark a backup as confirmed, together with the later backups that continue its data. The newest backup is marked first, so that an interruption cannot turn an older backup into the last good one.
+   * Returns the writes that mark a backup as confirmed, together with the later backups that
+   * continue its data. The newest backup is marked first, so that an interruption cannot turn an
+   * older backup into the last good one.
    *
-   * <p>There are no writes if: <ul><li>the backup is not in this history, <li>it is unreadable or superseded, or <li>it or a later backup is already confirmed. </ul>
+   * <p>There are no writes if:
+   *
+   * <ul>
+   *   <li>the backup is not in this history,
+   *   <li>it is unreadable or superseded, or
+   *   <li>it or a later backup is already confirmed.
+   * </ul>
    */
   public List<StoreOperation> confirm(BackupId id) {
     List<StoredBackup> from = past.stream().dropWhile(one -> !one.id().equals(id)).toList();
@@ -306,7 +325,8 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns the first of the backups, and the following ones that would have been good if the first had been good.
+   * Returns the first of the backups, and the following ones that would have been good if the first
+   * had been good.
    */
   private static List<StoredBackup> continuation(List<StoredBackup> backups) {
     List<StoredBackup> chain = new ArrayList<>(backups.subList(0, 1));

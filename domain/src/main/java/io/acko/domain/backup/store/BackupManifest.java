@@ -17,7 +17,9 @@ import java.util.NoSuchElementException;
 /**
  * The file {@code manifest.json}, which describes a backup and marks it as complete.
  *
- * <p>The file contains a checksum of its other fields. The checksum is computed from compact JSON with sorted keys, so reformatting the file does not invalidate it. A release may add fields without a new format version, if an older reader can ignore them.
+ * <p>The file contains a checksum of its other fields. The checksum is computed from compact JSON
+ * with sorted keys, so reformatting the file does not invalidate it. A release may add fields
+ * without a new format version, if an older reader can ignore them.
  *
  * @param source the resource and the cluster's spec, for a person to read
  */
@@ -60,7 +62,8 @@ public record BackupManifest(
   }
 
   /**
-   * Returns the text of the file. Readers ignore the ID in the file and use the name of the directory, because a directory can be copied.
+   * Returns the text of the file. Readers ignore the ID in the file and use the name of the
+   * directory, because a directory can be copied.
    */
   public String print(BackupId id) {
     JsonObject backup =

@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * What the operator knew of a cluster when its backup started.
  *
- * <p>{@link BackupHistory} compares these values between backups, to detect that the cluster was recreated or has lost records.
+ * <p>{@link BackupHistory} compares these values between backups, to detect that the cluster was
+ * recreated or has lost records.
  *
  * @param noLossSince changes with each loss of records
  * @param maxDropPercent by how much the records of a namespace may be fewer than in an earlier

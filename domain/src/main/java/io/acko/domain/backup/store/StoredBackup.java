@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One backup in a backup store, as read from its directory. {@link BackupHistory} explains its state, and what it means that the user confirms a backup.
+ * One backup in a backup store, as read from its directory. {@link BackupHistory} explains its
+ * state, and what it means that the user confirms a backup.
  *
  * @param cluster empty if neither the manifest nor an owner file names it
  * @param manifest empty if it is unreadable
