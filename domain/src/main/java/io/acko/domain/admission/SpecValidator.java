@@ -102,8 +102,9 @@ public final class SpecValidator {
   }
 
   /**
-   * The finalizers of a terminating resource must be removable. A creation is validated even if it
-   * has a deletionTimestamp, as a copied resource may: the API server drops that field.
+   * Returns whether the resource is being deleted. The finalizers of a terminating resource must be
+   * removable. A creation is validated even if it has a deletionTimestamp, as a copied resource
+   * may: the API server drops that field.
    */
   private static boolean isTerminating(AdmissionRequest request) {
     return request.operation() != AdmissionOperation.CREATE

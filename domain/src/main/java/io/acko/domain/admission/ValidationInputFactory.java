@@ -131,7 +131,10 @@ final class ValidationInputFactory {
         key, ClusterDefaults.latest(DefaultClusterName.ofUpdate(key, before, request.after())));
   }
 
-  /** The API server appends five characters to {@code generateName}. */
+  /**
+   * Returns the names for an object that may not have its final name yet. The API server appends
+   * five characters to {@code generateName}.
+   */
   private static ObjectNames names(JsonObject object) {
     JsonObject metadata = object.map("metadata");
     String name =

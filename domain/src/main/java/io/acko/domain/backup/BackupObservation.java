@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param neighbors the backups, restores and schedules in the same namespace
  * @param cluster empty if it does not exist
  * @param cron the first scheduled time after a given time, if the resource is a schedule
- * @param rejection the write of this reconcile that failed, when the plan is made a second time
+ * @param rejection the write that has failed in this reconcile. After such a failure, the reconcile
+ *     is planned a second time
  */
 public record BackupObservation(
     BackupResource resource,

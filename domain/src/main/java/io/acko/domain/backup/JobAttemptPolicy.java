@@ -149,7 +149,10 @@ final class JobAttemptPolicy {
         .or(() -> Optional.of(RetryLimits.NO_RETRY).filter(_ -> hasFailed()));
   }
 
-  /** The phase {@code Failed} stays until a spec change or a forced retry resets the breaker. */
+  /**
+   * Returns whether the backup or restore has failed permanently. The phase {@code Failed} stays
+   * until a spec change or a forced retry resets the breaker.
+   */
   private boolean hasFailed() {
     return !permit.breaker().isClean()
         && BackupPlanner.transferStatus(observed.resource())
@@ -233,7 +236,10 @@ final class JobAttemptPolicy {
         : withoutPeriod(message) + ". The last attempt failed: " + permit.breaker().message();
   }
 
-  /** A Job that cannot start is shown as waiting, so that nothing waits for it. */
+  /**
+   * Describes what the active Job is doing. A Job that cannot start is shown as waiting instead of
+   * running, so that others do not wait for it.
+   */
   private JobProgress activity(List<JsonObject> pods) {
     Optional<String> obstacle = JobResults.obstacle(observed.job());
     if (obstacle.isPresent()) {

@@ -160,7 +160,10 @@ final class RestorePolicy {
                     .formatted(name)));
   }
 
-  /** Restores take turns in the order of their creation, so that two cannot start together. */
+  /**
+   * Waits for another restore or for a running backup. Restores take turns in the order of their
+   * creation, so that two cannot start together.
+   */
   private Optional<JobProgress> otherTransfer() {
     return observed
         .othersOfCluster(BackupResource.Restore.class)
@@ -295,7 +298,10 @@ final class RestorePolicy {
     };
   }
 
-  /** The status keeps the id, so that every attempt restores the same backup. */
+  /**
+   * Records the backup that the first Job has found. The status keeps the id, so that every attempt
+   * restores the same backup.
+   */
   private BackupPlan found(BackupSummary stored) {
     return source(restore, observed)
         .map(source -> stored.withLocation(source.destination().url(stored.id())))
@@ -453,7 +459,10 @@ final class RestorePolicy {
     return report(progress, untouched ? restore.status().withoutAttempt() : restore.status());
   }
 
-  /** The Job that reads the manifest does not touch the cluster, so the phase stays Pending. */
+  /**
+   * Reports the progress. The Job that reads the manifest does not touch the cluster, so the phase
+   * stays Pending.
+   */
   private BackupPlan report(JobProgress progress, BackupStatus status) {
     JobProgress shown =
         progress.state() == JobProgress.State.RUNNING && status.backup().isEmpty()

@@ -94,7 +94,10 @@ final class RetentionPolicy {
         .toList();
   }
 
-  /** A backup that a wrong clock has dated in the future replaces no other. */
+  /**
+   * Returns whether a backup is newer than another and not dated in the future. A backup with a
+   * wrong date must not cause the deletion of others.
+   */
   private static boolean isBetween(BackupId backup, BackupId older, Instant now) {
     return backup.compareTo(older) > 0 && !backup.startedAt().isAfter(now);
   }

@@ -254,7 +254,10 @@ final class SchedulePolicy {
         .map(time -> time.isAfter(observed.now()) ? observed.statusTime() : time);
   }
 
-  /** The name follows from the scheduled time, so a repeated creation is a conflict. */
+  /**
+   * Returns the name of the backup for a scheduled time. The name depends only on the schedule and
+   * that time, so the API server rejects a duplicate.
+   */
   private String backupName(Instant scheduled) {
     return schedule.metadata().name() + "-" + SUFFIX.format(scheduled);
   }

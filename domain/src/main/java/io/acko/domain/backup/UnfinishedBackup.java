@@ -72,7 +72,10 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
     return backup.status().startTime().orElse(backup.metadata().created()).plus(START_GRACE);
   }
 
-  /** Keeps {@code Ready} false between two attempts that cannot start. */
+  /**
+   * Returns whether a backup has failed once and is still pending after the grace period. This
+   * keeps the schedule's {@code Ready} false between two attempts that cannot start.
+   */
   private boolean waitsAfterALongAttempt() {
     return isPending()
         && !backup.attempts().breaker().isClean()

@@ -38,7 +38,8 @@ final class DefaultAlertRules {
                 unlessPlanned(
                     names,
                     "up{%1$s} unless on (instance) aerospike_node_up{%1$s} == 1".formatted(job)),
-                // Longer than an operator failover, during which no change is known as planned.
+                // The delay is longer than a failover of the operator, during which no metric shows
+                // that a change is planned.
                 "2m",
                 "critical",
                 "Aerospike node {{ $labels.instance }} of cluster "

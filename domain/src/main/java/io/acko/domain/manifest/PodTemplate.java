@@ -135,7 +135,10 @@ public record PodTemplate(
         .build();
   }
 
-  /** The operator's containers never call the Kubernetes API, but added or injected ones may. */
+  /**
+   * Returns whether the pod may need a service account token. The operator's containers never call
+   * the Kubernetes API, but added or injected ones may.
+   */
   private boolean mayUseToken() {
     PodSettings pod = spec.pod();
     return security.profile() == PodProfile.LEGACY
@@ -262,8 +265,9 @@ public record PodTemplate(
   }
 
   /**
-   * These containers share a security context, so that each can read what the others write. They
-   * also share the resources, which a ResourceQuota requires of each. Init containers run one at a
+   * Builds a container that runs the server image. All such containers have the same security
+   * context, so that each can read what the others write. They also have the same resources,
+   * because a ResourceQuota requires resources on every container. Init containers run one at a
    * time, so the pod's total does not grow.
    */
   private JsonObjectBuilder withServerImage(String name, String... command) {

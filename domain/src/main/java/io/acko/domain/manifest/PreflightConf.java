@@ -88,7 +88,10 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
     return new ConfBlock(sink.name(), sink.label().stream().map(this::file).toList(), sink.items());
   }
 
-  /** A volume that is a single file is replaced by a directory, which the server cannot open. */
+  /**
+   * Returns the path that the preflight pod uses for a file. If the file is itself a mounted
+   * volume, the pod has an empty directory in its place, so the file needs another path.
+   */
   private String file(String path) {
     return scratchMounts.contains(path) ? scratch(path) : path;
   }

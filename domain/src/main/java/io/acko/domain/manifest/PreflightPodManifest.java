@@ -46,13 +46,17 @@ public final class PreflightPodManifest {
   private static final JsonObject SCRATCH_MOUNT =
       mount(SCRATCH_VOLUME, PreflightConf.SCRATCH_DIRECTORY);
 
-  /** With these, the pod could evict a database pod or take its place. */
+  /**
+   * Fields that the preflight pod omits. With them, it could evict a database pod or take its
+   * place.
+   */
   private static final List<String> OMITTED_POD_FIELDS =
       List.of("affinity", "topologySpreadConstraints", "priorityClassName", "hostNetwork");
 
   /**
-   * Probes and hooks may depend on the real cluster, or act on it. A pod that is never restarted
-   * must not have a resize policy that restarts a container.
+   * Fields that the containers of the preflight pod omit. Probes and hooks may depend on the real
+   * cluster, or act on it. A pod that is never restarted must not have a resize policy that
+   * restarts a container.
    */
   private static final List<String> OMITTED_CONTAINER_FIELDS =
       List.of(

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 public final class PvcManifest {
 
   /**
-   * Argo CD takes a PVC for its own if the instance label equals the name of an Application. These
-   * options keep it from deleting the PVC and from reporting it as out of sync.
+   * Argo CD treats a PVC as its own if the instance label equals the name of an Application. These
+   * options keep Argo CD from deleting the PVC and from reporting it as out of sync.
    */
   private static final JsonObject ARGO_CD_OPTIONS =
       JsonObject.build()

@@ -144,7 +144,10 @@ public record SchedulingConstraints(
             || toleration.nonEmptyText("value").equals(taint.nonEmptyText("value")));
   }
 
-  /** A limit without a request is also the request. A RuntimeClass adds the overhead. */
+  /**
+   * Returns the requests of the whole pod. A limit without a request is also the request. A
+   * RuntimeClass adds the overhead.
+   */
   private static SortedMap<String, BigDecimal> requestsOf(JsonObject podSpec) {
     SortedMap<String, BigDecimal> requests =
         total(podSpec, resources -> resources.map("limits").overlaidBy(resources.map("requests")));
@@ -153,7 +156,10 @@ public record SchedulingConstraints(
     return requests;
   }
 
-  /** Init containers run one at a time, except those that are sidecars. */
+  /**
+   * Adds up the resources of a pod's containers. Init containers run one at a time, except those
+   * that are sidecars.
+   */
   private static SortedMap<String, BigDecimal> total(
       JsonObject podSpec, UnaryOperator<JsonObject> amounts) {
     SortedMap<String, BigDecimal> total = new TreeMap<>();

@@ -130,7 +130,10 @@ public final class ServerProbes {
     return run("preflight", port, timing(1, 1, JsonObject.EMPTY));
   }
 
-  /** The script stops waiting before the kubelet does, so that the event names the request. */
+  /**
+   * Builds a probe. Its script times out before the kubelet does, so that the Event can name the
+   * request that got no answer.
+   */
   private static JsonObject run(String probe, int port, JsonObject timing, String... arguments) {
     int readTimeout = Math.max(1, timing.integer("timeoutSeconds").orElse(TIMEOUT_SECONDS) - 1);
     Stream<String> command =

@@ -52,7 +52,10 @@ public final class SuccessorPod {
         .build();
   }
 
-  /** It omits {@code blockOwnerDeletion}, for which the operator would need another permission. */
+  /**
+   * Returns the owner reference. It omits {@code blockOwnerDeletion}, for which the operator would
+   * need another permission.
+   */
   private static JsonObject owner(RackStatefulSet set) {
     return JsonObject.build()
         .put("apiVersion", ObjectKind.STATEFUL_SET.apiVersion())

@@ -75,7 +75,10 @@ public record BootstrapState(Stage stage, String reason, String message) {
     return cluster.uid().text().equals(cluster.annotations().get(SKIP));
   }
 
-  /** Returns whether the cluster may lack the data of its bootstrap, by its stored status alone. */
+  /**
+   * Returns whether the bootstrap may be unfinished. It judges only by the resource and its stored
+   * status.
+   */
   public static boolean isUnfinished(ClusterResource cluster) {
     return cluster
         .status()

@@ -93,8 +93,9 @@ public record ClusterResource(
   }
 
   /**
-   * Returns whether the cluster is the object's controller or may adopt it. The next apply adopts
-   * it, because every manifest has the owner reference (ADR 0072).
+   * Returns whether the cluster is the object's controller or may adopt it. Adoption needs no
+   * separate step, because every manifest that the operator applies has the owner reference (ADR
+   * 0072).
    */
   public boolean manages(ObservedObject object) {
     return object
@@ -188,17 +189,25 @@ public record ClusterResource(
     return status.operatorState().hibernation().isPresent();
   }
 
-  /** Returns a copy whose spec includes the edits that wait for the resume. */
+  /**
+   * Returns a copy whose spec includes the edits that are postponed until the cluster has resumed
+   * from hibernation.
+   */
   public ClusterResource asRequested() {
     return hasStoppedForHibernation() ? withSpec(merged(template)) : this;
   }
 
-  /** Returns the spec that the user has written, even if an earlier one stands in for it. */
+  /**
+   * Returns the spec that the user has written, even if this reconcile works with an earlier spec.
+   */
   public ClusterSpec requestedSpec() {
     return withSpec(merged(template)).spec();
   }
 
-  /** Returns false if an earlier spec stands in for the one that the user has written. */
+  /**
+   * Returns false if this reconcile works with an earlier spec than the one that the user has
+   * written.
+   */
   public boolean hasRequestedSpec() {
     return spec.document().equals(merged(template));
   }

@@ -64,7 +64,7 @@ public final class DefaultClusterName {
       return false;
     }
 
-    // PVCs count last, because they may be left over from a former cluster.
+    // PVCs are checked last, because they may be left over from a former cluster.
     return isAnnotated(observed, Set.of(ObjectKind.PERSISTENT_VOLUME_CLAIM))
         .orElseGet(() -> status.appliedSpec().isEmpty());
   }

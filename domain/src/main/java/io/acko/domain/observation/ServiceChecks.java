@@ -64,7 +64,10 @@ final class ServiceChecks {
   private final RunningConfig config;
   private final String section;
 
-  /** Requests also fail while a node joins or leaves, which says nothing about a limit. */
+  /**
+   * Whether the membership of the cluster may be changing. Requests also fail while a node joins or
+   * leaves, which says nothing about a limit.
+   */
   private final boolean changesMembers;
 
   private final List<ServiceFault> faults = new ArrayList<>();

@@ -53,7 +53,8 @@ public record ServiceState(
         }
       } else {
         Optional.ofNullable(readings.get(name)).ifPresent(last -> read.put(name, last));
-        // Full storage outlasts the server process, but its connections and queues do not.
+        // After a server has stopped, its storage is still full, but its faults about connections
+        // and queues have ended.
         boolean hasStopped = pod.server().isKnownToBeDown();
         ofSilentPod(observed.status(), name, now).stream()
             .filter(fault -> !hasStopped || fault.stopsWrites())

@@ -154,7 +154,10 @@ public record UnwatchedResourceQuery(
             .anyMatch(pod -> pod.isServerStarted() && !pod.isOnAnyNodeOf(known));
   }
 
-  /** Without deleteLocalStorageOnRestart the operator would not act on the result. */
+  /**
+   * Returns whether a Pending pod may have lost a local volume. Without deleteLocalStorageOnRestart
+   * the operator would not act on the result.
+   */
   private static boolean mayHaveLostVolume(ClusterResource resource, ObservedPod pod) {
     return pod.awaitsNode() && !resource.spec().storage().classesDeletedOnRestart().isEmpty();
   }

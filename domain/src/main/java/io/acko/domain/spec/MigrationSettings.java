@@ -17,7 +17,10 @@ import java.util.Optional;
  *     deadline
  */
 public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
-  /** The limit of a hold that lasts until the pod is back, or until the copy would fit. */
+  /**
+   * Stands for a hold without a deadline. Such a hold lasts until the pod is back, or until a copy
+   * of its records would fit on the other Aerospike nodes.
+   */
   public static final Duration NO_DEADLINE = ChronoUnit.FOREVER.getDuration();
 
   /** {@code spec.lifecycle.migrationSpeed}. */

@@ -8,8 +8,8 @@ import java.util.Optional;
  * An entry of {@code spec.operations}.
  *
  * @param pods the pods to restart; empty for all
- * @param refill whether the pods return empty, regardless of {@code
- *     spec.lifecycle.onPlannedRestart}
+ * @param refill whether the pods return with empty storage and get their records from the other
+ *     replicas, regardless of {@code spec.lifecycle.onPlannedRestart}
  */
 public record OnDemandOperation(String id, OperationKind kind, List<String> pods, boolean refill) {
 

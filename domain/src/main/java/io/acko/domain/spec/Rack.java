@@ -9,8 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A group of pods that are scheduled together, as one StatefulSet. Community Edition does not place
- * replicas by rack, unless {@link RackConfig#acrossRacks} pairs its nodes.
+ * A group of pods with common scheduling constraints, which runs as one StatefulSet.
+ *
+ * <p>Aerospike Community Edition ignores racks when it places the replicas of a record. They are
+ * certain to be in different racks only with {@link RackConfig#acrossRacks}.
  *
  * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else at least 1
  * @param placement the node labels that the rack's pods require

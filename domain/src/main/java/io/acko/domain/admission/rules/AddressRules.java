@@ -145,8 +145,9 @@ final class AddressRules {
   }
 
   /**
-   * Reports a server that no longer listens on localhost. The setting only stops the server from
-   * adding 127.0.0.1 to the configured addresses.
+   * Reports a server that does not listen on localhost because of {@code disable-localhost}. That
+   * setting only stops the server from adding 127.0.0.1 to the configured addresses, so it is
+   * harmless if those include localhost.
    */
   private static Stream<RuleMatch> localhostDisabled(RackStorageLayout rack) {
     List<AddressKind> bound = listeners(rack, SERVICE).map(Listener::kind).toList();

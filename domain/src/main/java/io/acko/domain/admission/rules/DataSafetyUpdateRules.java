@@ -237,7 +237,10 @@ final class DataSafetyUpdateRules {
     return String.join(", ", what);
   }
 
-  /** A smaller size is admitted, because it may take back an expansion that has failed. */
+  /**
+   * Describes each PVC whose size is reduced. A smaller size is admitted, because it may take back
+   * an expansion that has failed.
+   */
   private static Map<String, String> reductions(
       Map<String, VolumeSource.PvcTemplate> before, Map<String, VolumeSource.PvcTemplate> after) {
     Map<String, String> reduced = new LinkedHashMap<>();

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 final class NameRules {
   private static final String NAME = "metadata.name";
 
-  /** The revision label of a pod appends a dash and up to ten characters, and is limited to 63. */
+  /**
+   * The longest name of a StatefulSet. The revision label of its pods consists of this name, a dash
+   * and up to ten characters, and is limited to 63 characters.
+   */
   private static final int MAX_STATEFULSET_NAME_LENGTH = 52;
 
   static final List<ValidationRule> ALL =

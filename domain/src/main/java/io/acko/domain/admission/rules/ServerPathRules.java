@@ -66,7 +66,10 @@ final class ServerPathRules {
 
   private ServerPathRules() {}
 
-  /** The server creates no directory, and the operator creates them only on volumes. */
+  /**
+   * Reports files whose directory would not exist. The server creates no directory, and the
+   * operator creates them only on volumes.
+   */
   private static Stream<RuleMatch> missingDirectories(RackStorageLayout rack) {
     if (!rack.isKnown()) {
       return Stream.empty();

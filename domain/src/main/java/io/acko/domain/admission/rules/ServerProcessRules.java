@@ -97,8 +97,9 @@ final class ServerProcessRules {
   }
 
   /**
-   * Returns whether the container is allowed to pin the server to CPUs. The server assigns the
-   * interrupts of the interface to CPUs, which writes to /proc/irq.
+   * Returns whether the server can pin itself to CPUs. For that it assigns the interrupts of its
+   * network interface to CPUs by writing to /proc/irq, so it needs a privileged container and a
+   * named interface.
    */
   private static boolean canPin(RackStorageLayout rack) {
     PodSettings pod = rack.input().cluster().pod();

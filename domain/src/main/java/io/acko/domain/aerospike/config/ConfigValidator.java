@@ -67,8 +67,8 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> res
   }
 
   /**
-   * The rack's configuration overrides the cluster's, so it wins if it matches at least as much of
-   * the path.
+   * Returns whether a path belongs to the rack's configuration rather than the cluster's. The rack
+   * overrides the cluster, so it wins if it has at least as many steps of the path.
    */
   private static boolean isSetByRack(JsonObject rack, JsonObject cluster, String path) {
     FieldPath at = FieldPath.parse(path);

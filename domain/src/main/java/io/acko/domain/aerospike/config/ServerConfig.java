@@ -237,8 +237,9 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Restricts a server on the host network to one address, unless the user has set one. A server on
-   * the host network would advertise every interface, such as a bridge that all machines have.
+   * Makes a server on the host network advertise only its pod IP, unless the user has set an
+   * address. The server would otherwise advertise every interface, including a bridge that all
+   * machines have.
    */
   private static JsonObject withOneHostAddress(
       JsonObject config, ObjectNames names, ClusterSpec spec) {
@@ -274,7 +275,10 @@ public record ServerConfig(Optional<JsonObject> document) {
     return ParameterTable.of(ServerVersion.ofImage(spec.image()));
   }
 
-  /** Without a console sink, the container log does not even say why the server failed. */
+  /**
+   * Adds logging to the console, unless it is configured. Without a console sink, the container log
+   * does not even say why the server failed.
+   */
   private static ConfFile withConsoleLog(ConfFile conf) {
     if (conf.blocks("logging").stream().anyMatch(sinks -> sinks.block("console").isPresent())) {
       return conf;

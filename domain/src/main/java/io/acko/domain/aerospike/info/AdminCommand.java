@@ -32,8 +32,9 @@ public sealed interface AdminCommand {
   }
 
   /**
-   * Like {@link #setMinClusterSize}, for a value that follows the membership. The membership can
-   * change before the command arrives, so a refusal is not a failure of the reconcile.
+   * Like {@link #setMinClusterSize}, for a value that the operator derives from the current cluster
+   * members. The members can change before the command arrives, so a refusal does not fail the
+   * reconcile.
    */
   record CorrectMinClusterSize(int size) implements AdminCommand {}
 

@@ -54,7 +54,10 @@ public final class InfoCommands {
 
   private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
 
-  /** The first bucket has the records without a TTL, and those that expire within its width. */
+  /**
+   * Matches a TTL histogram in which only the first bucket has records. That bucket counts the
+   * records without a TTL, and those that expire within one second.
+   */
   private static final Pattern ONLY_FIRST_SECOND =
       Pattern.compile(":bucket-width=1:buckets=(\\d{1,18}),[0,]+$");
 

@@ -24,7 +24,10 @@ public record ServerVersion(int major, int minor, int patch, int build)
   /** Aerospike 3 was the first public release. Larger numbers than 19 are years. */
   private static final String MAJOR = "(?:[3-9]|1\\d)";
 
-  /** A version with an edition, with all four numbers, or with a supported major version. */
+  /**
+   * Matches an image tag that is recognizably a server version: it has an edition prefix, all four
+   * numbers, or a supported major version.
+   */
   private static final Pattern SERVER_TAG =
       Pattern.compile(
           "[cef]e-%1$s(\\.\\d.*)?|v?%1$s(\\.\\d+){3}.*|v?[89]\\.\\d.*".formatted(MAJOR));

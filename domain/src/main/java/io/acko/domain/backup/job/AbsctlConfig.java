@@ -111,7 +111,10 @@ final class AbsctlConfig {
         + line("cluster", JsonObject.of("seeds", JobRequest.addresses(servers)));
   }
 
-  /** Comes last, because {@code absctl.sh} appends the account and its key to the Azure section. */
+  /**
+   * Returns the section for the backup store. It must be last in the file, because {@code
+   * absctl.sh} appends the Azure account and its key to it.
+   */
   private String store() {
     return switch (request.destination()) {
       case BackupDestination.S3 s3 ->

@@ -191,8 +191,9 @@ public final class JobManifest {
   }
 
   /**
-   * The first listing finds wrong credentials before the scan starts. It comes before any write,
-   * because some stores create a missing bucket on the first one.
+   * Returns the containers of a backup Job. The first one lists the store, which reveals wrong
+   * credentials before any record is read. It must run before any write, because some stores create
+   * a missing bucket on the first write.
    */
   private List<JsonObject> backup(JobTask.Backup backup) {
     Map<String, String> input = input(backup.servers(), backup.namespaces());

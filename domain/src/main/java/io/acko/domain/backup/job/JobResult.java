@@ -50,7 +50,8 @@ public sealed interface JobResult {
    * The newest backups in the store.
    *
    * @param count their number, including the older ones that did not fit
-   * @param rows ID, cluster, state, line and records of each, newest first
+   * @param rows one row per backup, newest first: its ID, cluster, state, the cluster in which its
+   *     data originated, and the number of records
    */
   record Described(int count, List<List<String>> rows) implements JobResult {}
 

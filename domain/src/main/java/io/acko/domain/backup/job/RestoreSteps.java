@@ -78,7 +78,10 @@ final class RestoreSteps {
     return withRestores(plan, selected, absctl);
   }
 
-  /** Without a manifest, a validation counts the records, and absctl creates the indexes. */
+  /**
+   * Plans the restore of a backup that was made without the operator. Without a manifest, a
+   * validation counts the records, and absctl creates the indexes.
+   */
   private JobPlan planPlain(AbsctlConfig absctl) {
     String url = request.destination().url();
     Reading<PlainBackup> backup = PlainBackup.read(facts, url);
@@ -202,7 +205,10 @@ final class RestoreSteps {
     return new JobResult.Restored(restored, warnings);
   }
 
-  /** With batch writes, absctl counts a record that the server rejects as ignored and exits 0. */
+  /**
+   * Fails if records are missing. With batch writes, absctl counts a record that the server rejects
+   * as ignored and exits 0.
+   */
   private Optional<JobResult> shortfall(Expected expected, AbsctlReport report) {
     long rejected = report.count("ignored-records");
     if (rejected > 0) {
@@ -274,7 +280,9 @@ final class RestoreSteps {
         .toList();
   }
 
-  /** The answers are in the order of the commands. */
+  /**
+   * Warns about each index that could not be created. The answers are in the order of the commands.
+   */
   private List<String> indexWarnings(BackupData data) {
     List<IndexDefinition> indexes = indexes(data);
     List<String> answers = facts.lines("created");
@@ -288,7 +296,10 @@ final class RestoreSteps {
     return warnings;
   }
 
-  /** A partial restore must not replace the modules that the applications use now. */
+  /**
+   * Returns whether the cluster keeps its user-defined functions (UDFs) instead of getting those of
+   * the backup. A partial restore must not replace the modules that the applications use now.
+   */
   private boolean keepsOwnUdfs() {
     return clusterHasUdfs()
         && (task.existingRecords() == RestoreSpec.ExistingRecords.KEEP || !task.sets().isEmpty());

@@ -97,7 +97,10 @@ public final class BackupHistory {
         .collect(Collectors.toSet());
   }
 
-  /** Applies the later confirmations and recoveries to the state that a backup has stored. */
+  /**
+   * Returns the current state of a backup. It can differ from the stored state if the user has
+   * since confirmed a backup, or if the number of records has recovered from a drop.
+   */
   private BackupState state(StoredBackup backup, Set<BackupId> kept, Set<BackupId> superseded) {
     BackupState stored = backup.state();
     if (stored.isUnreadable()) {
