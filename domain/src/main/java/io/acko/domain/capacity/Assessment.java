@@ -7,7 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The forecast for one change, compared with the cluster as it is.
+ * Determines whether the records still fit after one change, such as the removal of a pod.
+ *
+ * <p>It compares the {@link Forecast} after the change with the present usage. A limit that the
+ * change would reach, or exceed further, is called a breach. When one pod is away, a breach can
+ * often be avoided by a hold: the other nodes pause migrations instead of copying that pod's
+ * records.
  *
  * @param situation when the forecast applies, such as "without demo-0-1"
  * @param loads the records after the change
@@ -29,7 +34,10 @@ public record Assessment(
     REPLICAS,
     /** A size or a limit is edited. */
     LIMITS,
-    /** It has no margin, so that the cluster from which a backup was taken can restore it. */
+    /**
+     * A backup is restored. This forecast has no safety margin, so that a backup fits into the
+     * cluster from which it was taken.
+     */
     RESTORE
   }
 
@@ -97,7 +105,10 @@ public record Assessment(
     return breaches().stream().anyMatch(breach -> breach.limit() == Limit.POD_MEMORY);
   }
 
-  /** A hold covers one pod, so that no record lacks more than one replica for long. */
+  /**
+   * Returns whether there are breaches that a hold could avoid. A hold covers one pod, so that no
+   * record lacks more than one replica for long.
+   */
   private boolean needsHold() {
     return change == Change.ABSENCE
         && after.nodes().size() == before.layout().nodes().size() - 1
@@ -105,7 +116,7 @@ public record Assessment(
         && !exhaustsMemory();
   }
 
-  /** Returns why no hold avoids the breaches, if one could. */
+  /** If a hold would avoid the breaches but is not available, returns why it is not. */
   public Optional<String> holdObstacle() {
     return needsHold() && !isHeld() ? Optional.of(before.holds().obstacle()) : Optional.empty();
   }
@@ -119,7 +130,10 @@ public record Assessment(
     return first;
   }
 
-  /** Returns the smallest changes of which each lets this one pass; empty if none does. */
+  /**
+   * Returns alternative edits, each of which is just enough to make the records fit; empty if there
+   * are none.
+   */
   public List<String> remedies() {
     return new Remedies(this).find();
   }
@@ -132,7 +146,7 @@ public record Assessment(
         : String.join(", or ", remedies);
   }
 
-  /** Says when the forecast comes true, which under a hold needs more than the situation. */
+  /** Returns the part of a message that states when the breach would occur. */
   public String circumstances() {
     return isHeld() ? "if the hold of migrations ends " + situation : situation;
   }
@@ -169,7 +183,7 @@ public record Assessment(
             change, situation + " " + ClusterCapacity.absenceOf(pods), before, loads, after);
   }
 
-  /** Returns the cluster that the next change finds. */
+  /** Returns the cluster after this change, as the starting point for the next change. */
   public ClusterCapacity completed() {
     return new ClusterCapacity(loads, after.withEach(NodeCapacity::running), before.holds());
   }

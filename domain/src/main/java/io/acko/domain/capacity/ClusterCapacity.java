@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The records of a cluster and the nodes that hold them. Each kind of change has one method.
+ * The starting point of capacity forecasts: how much data a cluster has, and how much room its
+ * Aerospike nodes have. Methods such as {@link #whileAway} and {@link #removing} each describe a
+ * change, and return an {@link Assessment} of whether the data would still fit.
  *
  * @param loads by namespace
  */
@@ -34,7 +36,10 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
     return Forecast.of(loads, layout, Forecast.Margin.INCLUDED);
   }
 
-  /** Assesses the copying that restores the replicas. It starts at once, or when a hold ends. */
+  /**
+   * Assesses the time in which these pods are away and the other nodes copy their records. The
+   * copying starts at once, unless migrations are held (see {@link HoldSupport}).
+   */
   public Assessment whileAway(List<String> pods) {
     Layout others = layout.without(pods);
     SortedMap<String, Load> copied = new TreeMap<>(loads);
@@ -95,8 +100,9 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
   }
 
   /**
-   * Assesses a restore. The backup and the namespace are taken to share as many keys as they can,
-   * because their sum would refuse to restore a half-full cluster from its own backup.
+   * Assesses a restore. It is unknown how many keys of the backup already exist in the namespace,
+   * so the largest possible overlap is assumed. Adding both sizes would refuse to restore a
+   * half-full cluster from its own backup.
    */
   public Assessment restoring(String namespace, Load backup, RestoreSpec.ExistingRecords existing) {
     SortedMap<String, Load> restored = new TreeMap<>(loads);
@@ -104,7 +110,7 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
     restored.put(
         namespace,
         switch (existing) {
-          // Any records are those of an earlier attempt.
+          // This mode requires an empty namespace, so any records are from an earlier attempt.
           case FAIL -> backup;
           case KEEP -> present.plusSurplusOf(backup);
           case OVERWRITE -> backup.plusSurplusOf(present);

@@ -5,8 +5,11 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.status.NamespaceStatus;
 
 /**
- * Two estimates of the removed records that a cold start brings back. The server does not report
- * them, so neither figure is a bound.
+ * Estimates how many bytes of removed records come back when a server restarts.
+ *
+ * <p>A deleted record stays on disk until its block is overwritten. A server that rebuilds its
+ * index from disk (a cold start) can load such dead records again, and needs room for them. The
+ * server does not report their amount, so the real figure can differ from both estimates.
  *
  * @param likelyBytes the amount that was seen to go. It is compared with the limits that stop
  *     writes, because more room cures an underestimate

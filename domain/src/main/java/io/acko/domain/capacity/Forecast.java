@@ -8,7 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/** What each node of a layout would use of each limit that applies to it. */
+/**
+ * Predicts how full each Aerospike node would be if the records were spread over a given set of
+ * nodes (a {@link Layout}). It has one {@link Usage} for each node, namespace and limit.
+ */
 public record Forecast(List<Usage> usages) {
   private static final int PARTITIONS = 4096;
   private static final int STANDARD_DEVIATIONS = 3;
@@ -82,7 +85,11 @@ public record Forecast(List<Usage> usages) {
         .toList();
   }
 
-  /** Hashes assign records to partitions and partitions to nodes, so both counts are binomial. */
+  /**
+   * Adds a safety margin to a node's share, for growth and for uneven distribution. Hashes assign
+   * records to partitions and partitions to nodes, so the variance is that of two binomial
+   * distributions.
+   */
   private static double withMargin(double share, Load load) {
     double variance = share * (1 - share) * (1.0 / PARTITIONS + 1 / Math.max(1, load.records()));
     return Math.min(1, share + STANDARD_DEVIATIONS * Math.sqrt(variance)) * GROWTH;

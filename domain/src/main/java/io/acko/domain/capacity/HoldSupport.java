@@ -5,7 +5,12 @@ import io.acko.domain.observation.ObservedPod;
 import java.time.Duration;
 import java.util.List;
 
-/** Whether the nodes can hold migrations while a pod is away, instead of copying its records. */
+/**
+ * Whether the cluster can hold migrations, or else why it cannot.
+ *
+ * <p>Normally the other Aerospike nodes copy the records of a pod that is away. A hold pauses that
+ * copying until the pod is back, so that nodes with little room do not fill up.
+ */
 public enum HoldSupport {
   AVAILABLE(""),
   MIGRATING("migrations that have begun cannot be held"),
@@ -23,7 +28,10 @@ public enum HoldSupport {
     this.obstacle = obstacle;
   }
 
-  /** Judges the members. One that does not exist will be created with the agent. */
+  /**
+   * Returns whether these members support a hold, which needs the migration agent in each pod. A
+   * missing pod is no obstacle, because it will be created with the agent.
+   */
   public static HoldSupport of(ObservedCluster observed, List<String> members) {
     if (!observed.spec().lifecycle().migrations().allowsHolds()) {
       return FORBIDDEN;

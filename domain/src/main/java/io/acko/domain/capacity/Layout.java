@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The nodes that hold the records at some point of a change.
+ * The Aerospike nodes and replication factors for which a capacity forecast is made. A layout
+ * describes either the present cluster or a planned one, such as the cluster without one pod.
  *
  * @param replicas the replication factor of each namespace
  */
@@ -59,8 +60,10 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
   }
 
   /**
-   * Estimates how much a running node receives of the removed records that cold starts load, which
-   * migrate to the other replicas. A rolling restart goes on to the nodes that still have some.
+   * Estimates how many {@link DeadRecords} a running node receives when other nodes restart. A
+   * restarted node loads deleted records from its disk, and migrations copy them to the other
+   * replicas. The dead records of all other nodes count, because a rolling restart reaches those
+   * nodes too.
    */
   DeadRecords returning(NodeCapacity running, String namespace) {
     return new DeadRecords(
@@ -102,7 +105,10 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
         : 1;
   }
 
-  /** Returns the part of one replica that the fullest node holds on average, up to 1. */
+  /**
+   * Returns the expected fraction of a namespace's records on the fullest node, up to 1. With two
+   * replicas spread evenly over four nodes, it is 0.5.
+   */
   double share(String namespace) {
     List<Reading<String>> ids =
         nodes.stream()

@@ -7,7 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One replica of all records of a namespace.
+ * The amount of data in an Aerospike namespace, with each record counted once, whatever the
+ * replication factor is. A forecast multiplies it by a node's share to get that node's usage.
  *
  * @param indexBytes the primary, set and secondary indexes
  * @param sets the part of each set
@@ -61,7 +62,10 @@ public record Load(
         records * factor, dataBytes + bytes, indexBytes * factor, sets, evictable, evictionCutoff);
   }
 
-  /** Adds the records that the other load has more of, which cannot have a key of this one. */
+  /**
+   * Merges two loads whose keys overlap as far as possible. If this load has 100 records and the
+   * other has 130, the result includes 30 records of the other load.
+   */
   Load plusSurplusOf(Load other) {
     Load surplus = other.times(Math.max(0, other.records - records) / Math.max(1, other.records));
     SortedMap<String, OfSet> allSets = new TreeMap<>(sets);

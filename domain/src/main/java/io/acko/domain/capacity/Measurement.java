@@ -24,9 +24,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Derives the load and the layout from what the servers report. */
+/**
+ * Turns the statistics of the running servers into the inputs of a capacity forecast: the amount of
+ * data in each namespace ({@link Load}), and the room on each node ({@link Layout}).
+ */
 final class Measurement {
-  /** The part of the records by which the count of the last nsup cycle may be out of date. */
+  /** The fraction of the records by which the server's last count of TTLs may be out of date. */
   private static final double MAX_UNCOUNTED = 0.05;
 
   /** The default of {@code max-record-size}. */
@@ -145,7 +148,10 @@ final class Measurement {
     return allCopies.times(oneReplicaOf(name, nodes));
   }
 
-  /** Returns one replica as a part of the reported copies, whose number varies in a migration. */
+  /**
+   * Returns the factor that converts the sum over all nodes into the size of one replica. It is 0.5
+   * in a stable cluster with two replicas, and varies during migrations.
+   */
   private double oneReplicaOf(String name, List<ObservedNamespace> nodes) {
     double withSilentNodes = Math.max(1, max(nodes, ObservedNamespace::clusterSize) / nodes.size());
     double records = sum(nodes, ObservedNamespace::masterObjects) * withSilentNodes;
@@ -157,8 +163,9 @@ final class Measurement {
     }
     double byMasters = records / Math.max(1, sum(nodes, ObservedNamespace::objects));
     if (isHeld) {
-      // Only the records that clients write get a new replica during a hold. They may be the small
-      // ones, so their number says nothing about bytes. Assume that no record has got one yet.
+      // While migrations are paused, only the records that clients write get a new replica. They
+      // may be the small ones, so their number says nothing about bytes. Assume that no record has
+      // a new replica yet.
       double replicas =
           Math.min(members.size(), max(nodes, ObservedNamespace::configuredReplicationFactor));
       return Math.max(byMasters, members.size() / (replicas * nodes.size()));
@@ -170,9 +177,12 @@ final class Measurement {
   }
 
   /**
-   * No statistic counts TTLs as they are written, so the count of the last nsup cycle proves
-   * something only while it matches. Above a threshold the server stops counting (8.1.2, nsup.c),
-   * and evicts records with a TTL anyway. There the older histogram is enough.
+   * Returns whether some records may have a TTL, and so can be evicted.
+   *
+   * <p>The server counts records without a TTL only in its periodic expiration scan (nsup). That
+   * count rules out TTLs only while it equals the current number of records. Above an eviction
+   * threshold the server stops counting (8.1.2, nsup.c). An older, approximate count is accepted
+   * then, because the server would already be evicting any records with a TTL.
    */
   private static boolean mayHaveTtls(ObservedNamespace namespace) {
     ObservedContents contents = namespace.storage().contents();
@@ -258,8 +268,8 @@ final class Measurement {
   }
 
   /**
-   * New records can hide how much a large truncation has removed, so it may have left the whole
-   * room.
+   * Limits the estimates to the disk space that can hold dead records. After a large truncation,
+   * the cautious estimate is all of that space, because new records can hide how much was removed.
    */
   private static DeadRecords within(double room, double removedBytes, boolean mayFillRoom) {
     double likely = Math.min(room, removedBytes);
@@ -268,7 +278,8 @@ final class Measurement {
 
   private NodeMemory memory(Server server, double ofRecords) {
     double freePercent = value(server.info().host().freeMemoryPercent());
-    // The percentage is rounded down, and a smaller whole is the cautious estimate.
+    // The server rounds the free percentage down. Adding 1 underestimates the total memory, which
+    // is the safe side.
     double whole = 100 * value(server.info().host().freeMemoryBytes()) / (freePercent + 1);
     return new NodeMemory(
         whole, whole * (100 - freePercent) / 100 - ofRecords, podLimit(server.pod()));

@@ -138,7 +138,7 @@ public record NamespaceLimits(
     return settings.getOrDefault(setting, 0L);
   }
 
-  /** The server keeps the other blocks for defragmentation. */
+  /** Returns the storage size without the blocks that the server reserves for defragmentation. */
   long writableBytes() {
     return totalBytes
         - BLOCK_BYTES * parts * (medium == Medium.MEMORY ? 1 : RESERVED_BLOCKS_ON_DISK);
@@ -148,7 +148,10 @@ public record NamespaceLimits(
     return BLOCK_BYTES * parts * OPEN_BLOCKS;
   }
 
-  /** Each part has an open block, and one on disk also a header. */
+  /**
+   * Returns the space that even empty storage occupies. Each file, device or stripe has one block
+   * open for writing. A file or device also has a header block.
+   */
   long leastOverheadBytes() {
     return BLOCK_BYTES * parts * (medium == Medium.MEMORY ? 1 : 2);
   }

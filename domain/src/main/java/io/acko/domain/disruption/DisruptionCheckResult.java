@@ -26,8 +26,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The result of the two-phase check of a disruption. {@code DisruptionPlanner} describes the
- * protocol.
+ * Whether the operator may stop a pod now. Such a stop is called a disruption.
+ *
+ * <p>The check has two phases, because Aerospike nodes need some seconds to notice a failure. When
+ * the safety checks first pass, the operator records the disruption in the status. It may act when
+ * they pass again after a delay, with the same cluster key (an ID that changes whenever a node
+ * joins or leaves). {@code DisruptionPlanner} describes the protocol.
  */
 public sealed interface DisruptionCheckResult {
   /** Both phases have passed. The disruption is already recorded in the status. */
@@ -83,9 +87,12 @@ public sealed interface DisruptionCheckResult {
   }
 
   /**
-   * Returns when the delay began. Usually that is the first reading of the cluster key, during the
-   * migrations after the previous pod. The other delays also cover what the key does not show, and
-   * begin with the record.
+   * Returns when the delay between the two phases began.
+   *
+   * <p>Usually the delay only has to prove that the cluster key is steady. It then counts from the
+   * first reading of that key, which may be during the migrations after the previous restart. In
+   * the other cases, such as a repair, the delay also covers events that the key does not show. It
+   * then counts from the time at which the disruption was recorded.
    */
   private static Instant firstReading(Disruption recorded, SafetyContext context) {
     boolean overlaps =

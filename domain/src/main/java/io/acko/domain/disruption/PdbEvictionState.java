@@ -39,12 +39,12 @@ public enum PdbEvictionState {
     if ( // The verification of a scale-down stops no pod.
     !state.journal().entries().equals(state.journal().scaleDown().stream().toList())
         || state.hibernation().isPresent()
-        // One pod may be the only one that has a namespace.
+        // While a namespace is being added or removed, a single pod may hold all its records.
         || NamespacePresence.differ(context)) {
       return BLOCKED;
     }
-    // A scale-down is verified at the first stable observation, unless the spec is not being
-    // applied.
+    // A scale-down is normally verified at the first stable observation. If it is still in the
+    // journal, the PDB keeps blocking until stability is confirmed.
     PdbEvictionState unconfirmed = state.journal().scaleDown().isPresent() ? BLOCKED : UNDECIDED;
     return DisruptionGuard.stableKey(context)
         .map(
@@ -56,8 +56,9 @@ public enum PdbEvictionState {
   }
 
   /**
-   * A node that responds only now and then keeps its cluster key. The status lists it as missing
-   * until it has been back for a while.
+   * Returns whether the status still lists a member as missing, which it does until the member has
+   * been back for a while. This reveals a node that responds only now and then, although its
+   * cluster key stays the same.
    */
   private static boolean hadMissingMember(SafetyContext context) {
     return context.observed().resource().status().members().entrySet().stream()

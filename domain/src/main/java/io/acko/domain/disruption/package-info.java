@@ -1,14 +1,18 @@
 /**
- * The safety checks that decide whether a pod may be stopped. {@link
- * io.acko.domain.disruption.checks.SafetyCheck} lists them. This package adds the second reading,
- * and uses {@code tracking}, {@code checks} and {@code facts}, each of which uses only the later
- * ones.
+ * Decides whether a pod may be stopped. Such a stop is called a disruption.
  *
- * <p>A disruption needs fresh, positive responses from every Aerospike node; an unknown value
- * blocks it. Community Edition has no quiesce, its dead-partition counters stay 0 when every
- * replica is gone, and nodes report the old state for about two seconds after a node has left
- * (server 8.1.2). ACKO checks once and proceeds without a response: its scale-down from 5 to 3
- * nodes lost 1,972 of 20,000 acknowledged records, and the following restart 2,846 more.
+ * <p>The subpackage {@code facts} describes the cluster, {@code checks} evaluates those facts, and
+ * {@code tracking} keeps the history. {@link io.acko.domain.disruption.checks.SafetyCheck} lists
+ * the checks. This package requires that they pass twice, some seconds apart.
+ *
+ * <p>A disruption needs fresh, positive responses from every Aerospike node, and an unknown value
+ * blocks it. The reason is that Community Edition gives little protection (server 8.1.2). It cannot
+ * hand over a node's work before a stop (quiesce), and it does not report that all replicas of a
+ * partition are gone. Its nodes also report the old state for about two seconds after a node has
+ * left.
+ *
+ * <p>The Go operator checks once and proceeds without a response. Its scale-down from 5 to 3 nodes
+ * lost 1,972 of 20,000 acknowledged records, and the following restart 2,846 more.
  */
 @NullMarked
 package io.acko.domain.disruption;

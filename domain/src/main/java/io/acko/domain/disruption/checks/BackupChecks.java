@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps planned disruptions and backups from overlapping: whichever is later waits (ADR 0084).
+ * Keeps backups and planned pod stops, such as a rolling restart, from overlapping. A restart waits
+ * for a running backup, and a new backup waits for a restart (ADR 0084).
  *
  * <p>This only saves work. A backup that overlaps with a cluster change fails and is repeated.
  */
@@ -31,8 +32,9 @@ public final class BackupChecks {
   }
 
   /**
-   * Returns the disruption that a new attempt of a backup or restore must wait for. A waiting one
-   * goes first, or a series of backups could delay it for ever.
+   * Returns why a new attempt of a backup or restore must wait, if the operator is about to stop a
+   * pod. A disruption that already waits for a backup goes before the next backup. Otherwise a
+   * series of backups could delay it forever.
    */
   public static Optional<String> reasonToDelayJob(ClusterResource cluster) {
     boolean waiting = cluster.status().problem(Reason.BACKUP_IN_PROGRESS).isPresent();
@@ -41,7 +43,10 @@ public final class BackupChecks {
         : Optional.empty();
   }
 
-  /** A cluster that rejects writes does not wait: only a change that adds room is safe then. */
+  /**
+   * Fails while a backup or restore is running. The check is skipped if a namespace is full,
+   * because the change that adds room must not wait for a backup.
+   */
   static List<String> checkNoneRunning(SafetyContext context) {
     if (context.nodes().stream()
         .flatMap(node -> node.namespaces().known().stream())

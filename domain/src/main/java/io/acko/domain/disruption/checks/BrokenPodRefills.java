@@ -15,8 +15,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides whether a pod whose server cannot start may be emptied (ADR 0073). That server cannot be
- * asked what it holds, so the proof is the history since the cluster was last stable.
+ * Decides whether a pod whose server cannot start may be refilled (ADR 0073). A refill empties the
+ * pod's storage, and the other Aerospike nodes then copy the records back to it.
+ *
+ * <p>That is safe only if the other nodes have every record. The broken server cannot report what
+ * it holds, so the decision uses the recorded history since the cluster was last stable.
  */
 public final class BrokenPodRefills {
   private BrokenPodRefills() {}
@@ -31,7 +34,7 @@ public final class BrokenPodRefills {
   static List<String> check(SafetyContext context) {
     ObservedPod pod = target(context);
     for (String name : emptied(context)) {
-      // Consent does not help here: there is nothing to fill the pod from.
+      // Even if the user accepts data loss, a refill needs another node to copy from.
       if (!PlannedRefills.isReplicated(
           context.nodes(), name, ObservedNamespace::configuredReplicationFactor)) {
         return List.of(
@@ -46,7 +49,8 @@ public final class BrokenPodRefills {
             : NamespaceFacts.names(context);
     SortedMap<String, String> risks = new TreeMap<>();
     lost.forEach(name -> risk(context, pod.name(), name).ifPresent(why -> risks.put(name, why)));
-    // While another pod is down, consent would not let the refill begin.
+    // While another pod is down, the refill cannot begin even if the user accepts data loss. The
+    // message therefore does not offer that choice.
     if (context.nodes().size() < context.members().size()) {
       return List.copyOf(risks.values());
     }

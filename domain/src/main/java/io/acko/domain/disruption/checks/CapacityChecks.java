@@ -21,7 +21,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks by the forecast that a disruption makes no node evict records or stop writes. */
+/**
+ * Checks that the Aerospike nodes have enough room before a pod is stopped.
+ *
+ * <p>While a pod is away, the other nodes copy its records and so become fuller. These checks fail
+ * if the capacity forecast predicts a breach, which means that a node reaches a limit at which it
+ * evicts records or stops writes.
+ */
 public final class CapacityChecks {
   /** Why the usage is not known for a while after a migration. */
   public static final String RECOUNTING =
@@ -35,7 +41,8 @@ public final class CapacityChecks {
   private CapacityChecks() {}
 
   /**
-   * Also fails, without asking for a person, while a breach may be left from the last migration.
+   * Fails if the usage is unknown. It also fails if a breach is forecast shortly after a migration:
+   * the nodes may still be freeing space, so the user does not have to act yet.
    */
   static List<String> checkUsageKnown(SafetyContext context, Reading<List<Assessment>> forecast) {
     // Another check reports that no node responds.
@@ -55,9 +62,12 @@ public final class CapacityChecks {
   }
 
   /**
-   * Returns whether an eviction is forecast only for lack of a current count. The last nsup cycle
-   * found records without a TTL and none that expired, and a migration has changed the nodes'
-   * shares since. A node that has just joined was empty in that cycle, so its count is 0.
+   * Returns whether record eviction is forecast only because a count is out of date.
+   *
+   * <p>Only records with a TTL can be evicted. The server counts the records without a TTL in each
+   * cycle of nsup, its periodic expiration scan. If a migration has moved records since that cycle,
+   * the count no longer proves that no record has a TTL. For example, a node that has just joined
+   * was empty in that cycle and reports 0.
    */
   public static boolean awaitsTtlCount(SafetyContext context, Usage breach) {
     List<ObservedNamespace> shares =
@@ -127,7 +137,11 @@ public final class CapacityChecks {
     return List.of();
   }
 
-  /** Each pod must know of the hold: the one that leaves begins it, and the others end it. */
+  /**
+   * If the forecast relies on a {@link MigrationHold}, checks that every pod has the annotation for
+   * it. All pods need the annotation, because the pod that leaves begins the hold and the other
+   * pods end it.
+   */
   static List<String> checkHoldPrepared(SafetyContext context, Reading<List<Assessment>> forecast) {
     if (forecast.known().orElse(List.of()).stream().noneMatch(Assessment::isHeld)) {
       return List.of();
@@ -137,7 +151,11 @@ public final class CapacityChecks {
         .toList();
   }
 
-  /** A restart that adds room may stop writes if a node is full already, or nothing else helps. */
+  /**
+   * Returns whether a restart may go ahead although the other nodes may stop writes meanwhile. The
+   * restart must add room, and waiting must be useless: either a node is full already, or no other
+   * change would make the records fit.
+   */
   static boolean mayStopWrites(SafetyContext context, Assessment assessment, boolean hasFullNode) {
     return context.effect().returns() == Effect.Returns.AS_SPECIFIED
         && assessment.breachesOnlyRunningNodes()
@@ -148,7 +166,11 @@ public final class CapacityChecks {
         && (hasFullNode || assessment.remedies().isEmpty());
   }
 
-  /** Every change of the members or of a replication factor ends in a new stable state. */
+  /**
+   * Returns whether the cluster became stable so recently that the nodes may still be freeing
+   * blocks and counting records. The time starts again after every change of the members or of a
+   * replication factor.
+   */
   private static boolean isRecounting(SafetyContext context) {
     long nsupSeconds =
         context.nodes().stream()
@@ -168,7 +190,10 @@ public final class CapacityChecks {
         .isPresent();
   }
 
-  /** A separate check verifies that the other nodes have room for the data of a removed pod. */
+  /**
+   * Returns whether a scale-down will remove this pod and all targets. The pod may then be full. A
+   * separate check verifies that the other nodes have room for the data of a removed pod.
+   */
   private static boolean isLeaving(SafetyContext context, String pod) {
     List<String> surplus =
         context.topology().statefulSets().stream()

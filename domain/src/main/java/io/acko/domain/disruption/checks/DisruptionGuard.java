@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether a disruption is safe and due, from one observation and the stored history.
+ * The entry point of the safety checks. It decides whether a disruption (a restart, repair,
+ * scale-down or hibernation) is safe and may start now. Its inputs are one observation of the
+ * cluster and the history in the status.
  *
  * <p>One observation is not enough to act on: {@code DisruptionCheckResult} requires two, some
  * seconds apart.
@@ -21,7 +23,7 @@ public final class DisruptionGuard {
     return check(cluster.with(Effect.of(request, cluster)));
   }
 
-  /** Judges the effect of the context. */
+  /** Runs the checks that {@link SafetyContext#effect} requires. */
   public static SafetyResult check(SafetyContext context) {
     Set<SafetyCheck> checks = Invariants.requiredFor(context.effect());
     checks.addAll(Scheduling.requiredFor(context.effect()));

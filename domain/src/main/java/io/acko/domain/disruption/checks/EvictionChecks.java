@@ -22,17 +22,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Judges the evictions of a node drain by the checks of the operator's own restarts (ADR 0027). */
+/**
+ * Decides how many pods a drain of a Kubernetes node may evict (ADR 0027).
+ *
+ * <p>A pod eviction does not pass through the operator, which can only allow or refuse it
+ * beforehand in the PDB. This class therefore checks possible evictions in advance, with the safety
+ * checks of the operator's own restarts.
+ */
 public final class EvictionChecks {
   private static final String REFUSAL = "It is not safe to drain a Kubernetes node. ";
   private static final String BY_CONSENT =
       "Allow one eviction of a pod with the command below. If the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces to allow all pod evictions. ";
 
-  /** The checks that no consent to a loss of data overrides. */
+  /** The checks that still block when the user accepts data loss. */
   private static final Set<SafetyCheck> WITHOUT_CONSENT =
       Set.of(SafetyCheck.NO_CLOCK_SKEW, SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
 
-  /** A single crash should not cost two writes of the PDB. */
+  /**
+   * How long a pod must be unready to count as broken. Without this delay, a single crash would
+   * change the PDB and then change it back.
+   */
   private static final Duration BROKEN_AFTER = Duration.ofSeconds(30);
 
   private final SafetyContext context;
@@ -56,7 +65,8 @@ public final class EvictionChecks {
       return Optional.empty();
     }
     return risk(1)
-        // The same reconcile annotates the pods and lowers the minimum.
+        // These two failures are not reported, because the same reconcile fixes them: it annotates
+        // the pods and lowers min-cluster-size.
         .filter(
             risk ->
                 risk.check() != SafetyCheck.HOLD_PREPARED
@@ -69,7 +79,10 @@ public final class EvictionChecks {
                     + risk.message());
   }
 
-  /** A PDB cannot choose the pod, so each member is judged together with its successors. */
+  /**
+   * Returns the first check that fails if {@code count} pods are evicted together. A PDB cannot
+   * choose which pods are evicted, so every group of that many consecutive members is checked.
+   */
   private Optional<FailedSafetyCheck> risk(int count) {
     List<String> members = context.members();
     if (members.size() <= 1) {
@@ -93,7 +106,10 @@ public final class EvictionChecks {
     return comingSingleReplicas().filter(_ -> !keepsSecondReplicas());
   }
 
-  /** The factor of an accepted spec does not reach the nodes while a later spec is not applied. */
+  /**
+   * Returns whether the nodes keep a replication factor above 1, although the last accepted spec
+   * lowers it. That happens while the user's newer spec cannot be applied.
+   */
   private boolean keepsSecondReplicas() {
     return !context.observed().resource().hasRequestedSpec()
         && context.nodes().stream()
@@ -105,8 +121,9 @@ public final class EvictionChecks {
   }
 
   /**
-   * A single node is evicted although it has the only copy, or its drain could never finish. The
-   * exception is for records that the spec promises to keep.
+   * Refuses the eviction of a cluster's only pod if its PVC is being deleted, because the
+   * persistent records would be lost. Otherwise that pod may be evicted although it has the only
+   * copy, or a drain could never finish.
    */
   private Optional<FailedSafetyCheck> deletedPvcOfSingleNode(String pod) {
     List<Pvc> deleted = ClusterPvcs.of(context.observed()).beingDeleted(pod);
@@ -127,7 +144,10 @@ public final class EvictionChecks {
     return unlessAccepted(risks);
   }
 
-  /** The PDB must close before the nodes have the factor of the spec, not a reconcile later. */
+  /**
+   * Refuses pod evictions if a namespace is about to get replication factor 1. The PDB must block
+   * before the nodes drop their second replicas, not one reconcile later.
+   */
   private Optional<FailedSafetyCheck> comingSingleReplicas() {
     SortedMap<String, String> risks = new TreeMap<>();
     DeferredFactors.inEffect(context)
@@ -161,7 +181,8 @@ public final class EvictionChecks {
     if (broken.isEmpty() || mayStopAnotherPod()) {
       return false;
     }
-    // A drain may be what repairs the pod for which the others hold migrations.
+    // The other nodes may have paused migrations until the broken pod is back. A drain may be what
+    // repairs that pod, so it must not wait for those migrations.
     SafetyContext others =
         context.with(
             new Effect(
@@ -191,7 +212,10 @@ public final class EvictionChecks {
             .isPresent();
   }
 
-  /** The pods of a disruption that has started count as lost, and can be the broken ones. */
+  /**
+   * Returns whether the operator itself may be about to stop a pod. A disruption that has started
+   * does not count, because its pods are already recorded as lost.
+   */
   private boolean mayStopAnotherPod() {
     return context.operatorState().hibernation().isPresent()
         || context.operatorState().journal().entries().stream()

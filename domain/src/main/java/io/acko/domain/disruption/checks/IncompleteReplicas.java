@@ -17,12 +17,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Protects writes that have only one replica.
+ * Protects writes that reached only one replica because another Aerospike node was full.
  *
- * <p>A master acknowledges a write that a replica without free blocks has rejected, and does not
- * repeat it (server 8.1.2). That replica stays incomplete until its node restarts and migrations
- * fill it. The record counts show missing records but not missing updates, so the status lists the
- * pods that were out of blocks. Emptying such a pod loses nothing; emptying another one may.
+ * <p>When a replica has no free storage blocks, it rejects a write. The master still acknowledges
+ * that write to the client, and does not send it again (server 8.1.2). The replica stays incomplete
+ * until its node restarts and migrations fill it. Emptying the incomplete pod loses nothing, but
+ * emptying another pod may lose the only copy of a write.
+ *
+ * <p>Record counts reveal missing records but not missing updates. The status therefore lists the
+ * pods that ran out of blocks.
  */
 public final class IncompleteReplicas {
   private static final int STANDARD_DEVIATIONS = 3;
@@ -43,7 +46,10 @@ public final class IncompleteReplicas {
     return state.withOutOfBlocks(listed);
   }
 
-  /** Blocks a disruption after which the targets lack the only replica of some writes. */
+  /**
+   * Blocks a disruption that would discard a pod's data while that pod may have the only copy of
+   * some writes.
+   */
   static List<String> check(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     for (String name : NamespaceFacts.names(context)) {
@@ -71,7 +77,8 @@ public final class IncompleteReplicas {
 
   /** Returns what the user can do; empty if the disruption need not wait. */
   private static Optional<String> remedy(SafetyContext context, String name) {
-    // No restart with kept data can complete these replicas, so only missing records count.
+    // The pod's data is discarded in any case, so a restart cannot complete the replicas first. The
+    // disruption then waits only if the counts show missing records.
     if (!context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name)) {
       return missingRecords(context, name) > 0
           ? Optional.of("write the records of that time again")
@@ -95,7 +102,10 @@ public final class IncompleteReplicas {
             + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,");
   }
 
-  /** Returns why a node other than the targets may lack writes; it follows the namespace's name. */
+  /**
+   * Returns why a node other than the targets may lack writes. The text continues a sentence that
+   * begins with the namespace's name.
+   */
   static Optional<String> evidence(SafetyContext context, String name) {
     Optional<String> evidence = missingWrites(context, name);
     if (evidence.isEmpty() || context.dataLossOverride().covers(name)) {
@@ -117,7 +127,8 @@ public final class IncompleteReplicas {
           ? Optional.of("has fewer replicas than its replication factor requires")
           : Optional.empty();
     }
-    // Nodes fill up together, and defragmentation frees a block between two queries.
+    // A node with one free block counts too. Nodes fill up together, and defragmentation may have
+    // freed that block between two queries.
     List<String> others =
         context.members().stream()
             .filter(pod -> !context.targets().contains(pod))
@@ -132,8 +143,9 @@ public final class IncompleteReplicas {
   }
 
   /**
-   * Each node expires its masters and its replicas at its own time. Which of them expire is random,
-   * so the counts differ by about the square root of their number.
+   * Returns how far record expiration alone can make the counts of masters and replicas differ.
+   * Each node expires records at its own time, so the difference is random, and is about the square
+   * root of the number of records.
    */
   private static long expirationNoise(SafetyContext context, String name, long records) {
     boolean expires =

@@ -11,12 +11,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Stops a restart loop, whatever its cause: a pod that was restarted and is outdated although it
- * has the current pod template is not restarted for that template again (ADR 0067).
+ * Prevents an endless loop of restarts (ADR 0067).
+ *
+ * <p>The operator restarts a pod that is outdated. The new pod can be outdated too, for example if
+ * a mutating webhook changes its annotations. Another restart would have the same result, so the
+ * operator does not restart that pod again for the same pod template.
  */
 public final class IneffectiveRestarts {
 
-  /** A pod that copied another version of the ConfigMap may have lost a race (ADR 0021). */
+  /**
+   * The number of restarts allowed for a pod that copied another version of the ConfigMap. The pod
+   * may just have raced with an update of the ConfigMap, so a retry can help (ADR 0021).
+   */
   private static final int MAX_FOR_COPIED_FILE = 3;
 
   private IneffectiveRestarts() {}
@@ -59,14 +65,21 @@ public final class IneffectiveRestarts {
         >= (copiedOtherFile ? MAX_FOR_COPIED_FILE : 1);
   }
 
-  /** A dynamic change makes a pod differ from its template, and a restart does undo that. */
+  /**
+   * Returns whether the pod is outdated although it was created from the current template. A pod
+   * whose configuration was changed at runtime does not count, because a restart does undo that
+   * change.
+   */
   private static boolean isOutdatedOnCurrentTemplate(SafetyContext context, ObservedPod pod) {
     return !context.revisions().isCurrent(pod.name())
         && pod.containers().dynamicConfigRunId().isEmpty()
         && revision(context, pod.name()).filter(one -> one.isTemplateOf(pod)).isPresent();
   }
 
-  /** The file that a pod has copied is known only once its server has started. */
+  /**
+   * Returns whether the earlier restarts of this pod can be forgotten. The file that a pod has
+   * copied is known only once its server has started.
+   */
   private static boolean isResolved(SafetyContext context, String name) {
     return context.topology().forPod(name).isEmpty()
         || context

@@ -55,8 +55,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Judges an {@link Effect} by the six safety invariants, one method each. Every {@link SafetyCheck}
- * is a comparison that supports one invariant. See "Why it is safe" in the design documents.
+ * Selects the safety checks that must pass before pods are stopped.
+ *
+ * <p>The operator keeps six safety rules, called invariants, such as "every acknowledged write
+ * keeps a copy". Each invariant has one method here. That method looks at what the disruption does
+ * (its {@link Effect}), and adds each {@link SafetyCheck} that the invariant needs. See "Why it is
+ * safe" in the design documents.
  */
 final class Invariants {
   /** The checks that fail for as long as partitions migrate. */
@@ -192,8 +196,8 @@ final class Invariants {
   }
 
   /**
-   * An eviction applies no spec. {@code PdbEvictionState} keeps it apart from the operator's own
-   * disruptions.
+   * Returns false for a pod eviction, which needs no checks of the spec. {@code PdbEvictionState}
+   * keeps evictions from overlapping with the operator's own disruptions.
    */
   private boolean isByOperator() {
     return effect.returns() != Returns.WITH_VOLUMES;

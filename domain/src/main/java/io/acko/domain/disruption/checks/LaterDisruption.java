@@ -13,8 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Judges a disruption that follows other steps of a change, for {@code acko plan}. It runs only the
- * checks whose failure lasts until a person acts.
+ * Predicts for {@code acko plan} whether a later step of a change will be blocked.
+ *
+ * <p>For example, an edit may first add pods and then restart the old ones. The restart is checked
+ * against the capacity that the cluster will have by then. Only the checks whose failure needs an
+ * action of the user are run, because the other failures end by themselves.
  */
 public final class LaterDisruption {
   private static final Set<SafetyCheck> LASTING =
@@ -61,7 +64,10 @@ public final class LaterDisruption {
         .toList();
   }
 
-  /** Returns whether the forecast applies. It does not to the repair of a pod that is down. */
+  /**
+   * Returns whether the disruption needs a capacity check. The repair of a pod that is down needs
+   * none.
+   */
   public boolean needsRoom() {
     return Invariants.requiredFor(context.effect()).contains(SafetyCheck.ENOUGH_CAPACITY);
   }
@@ -88,7 +94,11 @@ public final class LaterDisruption {
     return check.run(context).stream().map(FailedSafetyCheck::message).toList();
   }
 
-  /** Earlier steps add room and set the replication factors, and absent nodes return first. */
+  /**
+   * Returns whether a check that fails now can be skipped, because its cause will be gone before
+   * this step. Earlier steps add room and set the replication factors, and absent nodes return
+   * first.
+   */
   private boolean isResolvedEarlier(SafetyCheck check) {
     if (check == SafetyCheck.NO_STOP_WRITES) {
       return !hasFullNode();

@@ -21,7 +21,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The checks that {@code spec.lifecycle.replaceLostPodsAfter} adds to those of every repair. */
+/**
+ * The additional checks before the operator replaces a lost pod, which is a pod whose Kubernetes
+ * node is unreachable or deleted. The user enables this with {@code
+ * spec.lifecycle.replaceLostPodsAfter}.
+ *
+ * <p>No kubelet can confirm that the old server has stopped. The checks therefore verify that it
+ * has left the cluster, that it cannot write to the new pod's volumes, and that its records exist
+ * elsewhere.
+ */
 public final class LostPodChecks {
   private LostPodChecks() {}
 
@@ -68,8 +76,9 @@ public final class LostPodChecks {
   }
 
   /**
-   * A kubelet can be cut off while its server runs. That server may hold writes that no other node
-   * has, and it would keep the replacement, which has the same node ID, out of the cluster.
+   * Checks that the server of the lost pod has left the cluster. A kubelet can be cut off while its
+   * server runs. That server may hold writes that no other node has, and it would keep the
+   * replacement, which has the same node ID, out of the cluster.
    */
   static List<String> checkServerGone(SafetyContext context) {
     String pod = context.targets().getFirst();
@@ -83,9 +92,12 @@ public final class LostPodChecks {
   }
 
   /**
-   * The configured replication factor overstates the replicas if the node was lost while they were
-   * still being created, as after a scale-up from one node. A cluster also counts as stable without
-   * the pods that {@code maxIgnorablePods} excludes, whatever records their PVCs hold.
+   * Checks in the recorded history that the records of the lost pod also exist on other nodes.
+   *
+   * <p>The configured replication factor does not prove that. The node may have been lost while
+   * replicas were still being created, as after a scale-up from one node. Or {@code
+   * maxIgnorablePods} may have excluded the pod, so that the cluster counted as stable without the
+   * records on its PVCs.
    */
   static List<String> checkWasReplicated(SafetyContext context) {
     String pod = context.targets().getFirst();
@@ -110,8 +122,9 @@ public final class LostPodChecks {
   }
 
   /**
-   * Returns whether the target is a lost pod whose replacement starts with the running replication
-   * factors. A new factor waits for the lost pod, so the replacement must not wait for that factor.
+   * Returns whether the target is a lost pod whose replacement starts with the same replication
+   * factors as the running nodes. That replacement must not wait for a pending change of a factor,
+   * because the change itself waits for the lost pod.
    */
   static boolean startsWithRunningFactors(SafetyContext context) {
     ObservedCluster observed = context.observed();

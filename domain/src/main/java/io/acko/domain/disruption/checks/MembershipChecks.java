@@ -183,10 +183,12 @@ final class MembershipChecks {
   }
 
   /**
-   * The cluster-stable request contains the number of queried nodes. If an unready target is a
-   * member but was not queried, or the reverse, or if an excess node was queried, the response is a
-   * size error. That is accepted, because the other checks cover everything that cluster-stable
-   * would have verified.
+   * Returns whether a response to the {@code cluster-stable} command shows a stable cluster.
+   *
+   * <p>The operator sends the number of nodes that it queries as the expected size. That number can
+   * differ from the real size, for example if an unready target is still a member but was not
+   * queried. The resulting size error is accepted, because the other checks cover everything that
+   * the command would have verified.
    */
   private static boolean isStable(
       ClusterStableResponse stability, SafetyContext context, Optional<String> key) {
@@ -213,7 +215,11 @@ final class MembershipChecks {
     return context.nodes().stream().allMatch(node -> node.membership().size().is(size));
   }
 
-  /** A minimum that is meant to be this high, such as the user's own, does not block. */
+  /**
+   * Fails if a remaining node has a {@code min-cluster-size} above the number of remaining nodes,
+   * and the operator has yet to correct it. A value that is meant to stay, such as one from the
+   * spec, does not block.
+   */
   static List<String> checkMinimumLowered(SafetyContext context) {
     List<String> remaining =
         context.members().stream().filter(pod -> !context.targets().contains(pod)).toList();

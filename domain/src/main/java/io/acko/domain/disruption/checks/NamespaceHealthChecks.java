@@ -102,7 +102,11 @@ final class NamespaceHealthChecks {
         : failures;
   }
 
-  /** The part of {@link CapacityChecks#checkNoStopWrites} that more room does not cure. */
+  /**
+   * Fails if a node does not report whether it has stopped writes, or has stopped them because of
+   * clock skew. More room fixes neither, so {@link CapacityChecks#checkNoStopWrites} always
+   * includes these failures.
+   */
   static List<String> checkStopWritesKnown(SafetyContext context) {
     Predicate<String> desired = name -> NamespacePresence.isInSpec(context, name);
     List<String> failures =
@@ -125,8 +129,9 @@ final class NamespaceHealthChecks {
   }
 
   /**
-   * While the only replica is down, another node accepts an update as a new record. When the pod
-   * returns, the version with the higher generation replaces the other (server 8.1.2).
+   * Fails for a namespace with one replica on several nodes, because a restart can lose updates.
+   * While the pod with a record is down, another node accepts an update as a new record. When the
+   * pod returns, only the version with the higher generation survives (server 8.1.2).
    */
   private static List<String> checkUpdatesKept(SafetyContext context) {
     SortedMap<String, String> risks = new TreeMap<>();
@@ -190,7 +195,8 @@ final class NamespaceHealthChecks {
       Function<ObservedNamespace, Reading<Integer>> factor) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : names) {
-      // An evicted pod starts from the ConfigMap, which drops a namespace only with consent.
+      // An evicted pod starts from the ConfigMap. A namespace that the spec removes stays in that
+      // ConfigMap until the user accepts its loss.
       Optional<String> risk =
           NamespacePresence.isInSpec(context, name)
                   || context.effect().returns() == Effect.Returns.WITH_VOLUMES
@@ -204,7 +210,11 @@ final class NamespaceHealthChecks {
         : context.dataLossOverride().failures(risks);
   }
 
-  /** Consent does not shorten such a wait, and the risk usually ends with it. */
+  /**
+   * Returns whether the disruption also waits for other pods or for migrations. The message then
+   * does not suggest accepting data loss: that would not shorten the wait, and the risk usually
+   * ends with the wait.
+   */
   private static boolean awaitsOtherNodes(SafetyContext context) {
     return context.effect().stops() == Effect.Stops.MEMBER
         && !context.effect().endsStall()
@@ -221,7 +231,8 @@ final class NamespaceHealthChecks {
     if (replicas.filter(count -> down.size() < count).isPresent()) {
       return Optional.empty();
     }
-    // With more replicas the wait ends when the other nodes return, unless they are stalled.
+    // With one replica or stalled migrations, waiting does not help, so the check fails only if the
+    // pod would lose its data. Otherwise it waits for the other nodes to return.
     Optional<String> cause =
         replicas.equals(Optional.of(1)) || context.effect().endsStall()
             ? RestartDataLoss.cause(context, name).map(text -> ", which are lost because " + text)
@@ -238,7 +249,8 @@ final class NamespaceHealthChecks {
   }
 
   /**
-   * Blocks at the first pod rather than the last, because the namespace name may just be mistyped.
+   * Reports a namespace that still has records but was removed from the spec. The rollout is
+   * blocked at its first pod, because the name may just be mistyped.
    */
   private static Optional<String> removedNamespace(SafetyContext context, String name) {
     boolean empty =
@@ -257,7 +269,8 @@ final class NamespaceHealthChecks {
   static List<String> checkEnoughNodes(SafetyContext context) {
     int remaining =
         context.topology().pods().size() - context.targets().size() - context.ignored().size();
-    // A factor of 1 is set after the removal.
+    // If the spec lowers a replication factor to 1, the nodes get that factor only after the
+    // scale-down. Their present factor must then not block the scale-down.
     Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
     List<String> failures = new ArrayList<>();
     for (String name : NamespaceFacts.names(context)) {

@@ -25,7 +25,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/** Checks based on the recorded history of lost nodes, which Aerospike itself does not report. */
+/**
+ * Safety checks that depend on which Aerospike nodes have left or restarted since the cluster was
+ * last stable. With two replicas, for example, a second loss may take the last copy of a record.
+ * Aerospike does not report earlier losses, so the operator records them in the status.
+ */
 public final class NodeLossChecks {
   private NodeLossChecks() {}
 
@@ -127,8 +131,12 @@ public final class NodeLossChecks {
   }
 
   /**
-   * Removing an unready pod does not change the cluster key. If its replacement is ready under the
-   * recorded key, it had joined before the key was read, and the pod cache was stale.
+   * Returns a failure for each stopped pod whose departure the other nodes have not noticed, given
+   * that the cluster key is unchanged.
+   *
+   * <p>There is one exception: the old pod was unready, and its replacement is ready. Removing an
+   * unready pod does not change the key. The replacement must then have joined before the key was
+   * recorded, while the pod cache was stale.
    */
   private static List<String> unnoticed(SafetyContext context, Disruption disruption) {
     return disruption.pods().entrySet().stream()

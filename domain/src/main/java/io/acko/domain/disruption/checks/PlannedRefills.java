@@ -25,7 +25,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Decides which restarts refill their pod, and which namespaces may be emptied (ADR 0073). */
+/**
+ * Decides which planned restarts refill their pod, and which namespaces may be emptied (ADR 0073).
+ *
+ * <p>A server that starts from its old storage can bring deleted records back. A refill prevents
+ * that: the pod starts with empty storage, and the other Aerospike nodes copy the current records
+ * to it. This is safe only if those nodes have a copy of every record.
+ */
 public final class PlannedRefills {
   /**
    * How long a running server may take to become Ready before its pod is replaced without a refill.
@@ -35,8 +41,9 @@ public final class PlannedRefills {
   private PlannedRefills() {}
 
   /**
-   * Returns whether a pod that is due for a refill has only just started. It has received records
-   * already, so replacing it as an unready pod would bring back those deleted since.
+   * Returns whether a pod that is due for a refill is unready only because it has just started. It
+   * must not be replaced as a broken pod, which would skip the refill. It has received records
+   * already, and would bring back any that clients have deleted since.
    */
   public static boolean isStarting(
       ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {

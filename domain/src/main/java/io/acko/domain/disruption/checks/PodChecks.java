@@ -95,7 +95,10 @@ final class PodChecks {
         .toList();
   }
 
-  /** Validation covers the spec, but a pod may run a template of ACKO. */
+  /**
+   * Checks that every pod keeps its index definitions and UDFs on a PVC. Validation checks that in
+   * the spec, but a pod may still run a template of the Go operator.
+   */
   static List<String> checkMetadataPersisted(SafetyContext context) {
     List<String> without =
         context.topology().pods().stream()
@@ -124,8 +127,9 @@ final class PodChecks {
   }
 
   /**
-   * The target counts towards {@code maxIgnorablePods}, together with the ignorable pods of its
-   * rack. With a lower limit the cluster never counts as stable, and other checks wait for that.
+   * Checks that {@code maxIgnorablePods} allows the removal of an unready pod. The limit must cover
+   * that pod and the other ignorable pods of its rack. With a lower limit the cluster would never
+   * count as stable, and other checks would wait forever.
    */
   static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
     List<String> failures = new ArrayList<>();
@@ -176,7 +180,10 @@ final class PodChecks {
     return failures;
   }
 
-  /** The members of a deleted StatefulSet are in no topology, but may hold the only replicas. */
+  /**
+   * Reports StatefulSets that were deleted with their pods. Those pods are no longer among the
+   * expected members, but their PVCs may hold the only replicas of some records.
+   */
   private static List<String> deletedRacks(SafetyContext context) {
     if (context.operatorState().disruption().lastStable().isEmpty()) {
       return List.of();
@@ -190,8 +197,9 @@ final class PodChecks {
   }
 
   /**
-   * The remaining nodes look stable even if the only replicas were scaled down with their pods.
-   * Without this check, those PVCs would then count as stale, for example in a paused cluster.
+   * Reports StatefulSets that were scaled down manually, if the removed pods may have held all
+   * replicas of a record. The remaining nodes look stable even then. Without this check, the PVCs
+   * of the removed pods would count as stale, for example in a paused cluster.
    */
   private static List<String> manualScaleDowns(SafetyContext context) {
     return context.topology().scaledDownManually().stream()
@@ -207,8 +215,9 @@ final class PodChecks {
   }
 
   /**
-   * A broken target can be what keeps a node's first migration from ending. Removing a pod without
-   * a server cannot help with that, and neither can stopping one that serves another cluster.
+   * Returns whether the broken target may be the reason why another node cannot finish joining. The
+   * disruption then must not wait for that node. This does not apply to the removal of a pod
+   * without a server, or to a target that serves a separate cluster.
    */
   private static boolean mayStallJoin(SafetyContext context) {
     return context.targetIsDown()

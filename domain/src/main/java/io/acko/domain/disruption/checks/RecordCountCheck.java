@@ -14,14 +14,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Compares record counts before and after a scale-down. On Community Edition, no other statistic
- * reliably shows data loss.
+ * Detects data loss by comparing the record counts before and after a scale-down. On Community
+ * Edition, no other statistic reliably shows it.
  *
- * <p>Deletes, expirations, evictions and truncations also lower the count, and the servers'
- * counters cannot correct it (server 8.1.2): those of the removed node are gone, expirations and
- * evictions include replicas and are added only after a cycle, and truncated records are not
- * counted. In such a namespace, a lower count is a loss only if all replicas of a record may be
- * gone.
+ * <p>Deletes, expirations, record evictions and truncations also lower the count. In a namespace
+ * where they occur, a lower count is reported only if there is another sign that all replicas of a
+ * record may be gone.
+ *
+ * <p>The servers' counters cannot be used to subtract these removals (server 8.1.2). The counters
+ * of the removed node are gone. Expirations and evictions include replicas and are counted late,
+ * and truncated records are not counted at all.
  */
 public final class RecordCountCheck {
   /** Allows for inexact counts. Losing two nodes loses at least 3.6% of the records. */
@@ -72,8 +74,10 @@ public final class RecordCountCheck {
   }
 
   /**
-   * An ignored pod may hold the only replica that the removed pod did not have. The status reports
-   * a loss for a day, but a loss from before the count cannot explain a lower count.
+   * Returns whether anything besides the record count points to a loss. One sign is an ignored pod,
+   * which may have shared all replicas of a record with the removed pod. Another is a loss in the
+   * status, unless it happened before the records were counted. The third is that a node may have
+   * created empty partitions.
    */
   private static boolean mayHaveLostAllReplicas(
       SafetyContext context, String name, Instant countedAt) {

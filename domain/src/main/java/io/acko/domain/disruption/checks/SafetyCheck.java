@@ -12,8 +12,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The comparisons that {@link Invariants} and {@link Scheduling} require, in reporting order. A
- * check fails if a value that it needs is unknown.
+ * All checks that can block a disruption, in the order in which failures are reported. The comment
+ * of each constant states what must be true for the check to pass. The "target" is the pod to be
+ * stopped.
+ *
+ * <p>{@link Invariants} and {@link Scheduling} select the checks for each disruption. A check fails
+ * if a value that it needs is unknown.
  */
 public enum SafetyCheck {
   /** The status reflects the current generation of the spec. */
@@ -54,7 +58,7 @@ public enum SafetyCheck {
   VOLUMES_EXCLUSIVE(Reason.VOLUME_ON_LOST_NODE, LostPodChecks::checkVolumesExclusive),
   /** The Kubernetes node has been lost for {@code replaceLostPodsAfter}. */
   LOST_LONG_ENOUGH(Reason.WAITING_FOR_LOST_NODE, LostPodChecks::checkLostLongEnough),
-  /** The other nodes have a current copy of every record of a broken pod that is to be emptied. */
+  /** Before a broken pod is emptied, the other nodes have a current copy of all its records. */
   OTHERS_HOLD_RECORDS(Reason.REFILL_REFUSED, BrokenPodRefills::check),
   /** Every other server is ready and not terminating. */
   OTHER_PODS_READY(Reason.POD_NOT_READY, PodChecks::checkOtherPodsReady),
@@ -102,7 +106,7 @@ public enum SafetyCheck {
    * namespace.
    */
   REPLICA_AVAILABLE(Reason.LAST_REPLICA, NamespaceHealthChecks::checkReplicaAvailable),
-  /** No write that a replica without free blocks has rejected would be lost. */
+  /** If a full node has missed writes, the disruption does not discard their only copy. */
   REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, IncompleteReplicas::check),
   /** Every node reports the figures that the forecast needs. */
   USAGE_KNOWN(Reason.USAGE_UNKNOWN, CapacityChecks::checkUsageKnown),
@@ -122,7 +126,10 @@ public enum SafetyCheck {
   /** Fewer nodes are lost, including the target, than the replication factor. */
   LOSSES_BELOW_REPLICATION_FACTOR(
       Reason.TOO_MANY_NODES_LOST, NamespaceHealthChecks::checkNodeLosses),
-  /** The last stable cluster had more replicas than nodes were lost since. */
+  /**
+   * The number of nodes lost since the cluster was last stable is below the number of replicas that
+   * it had then.
+   */
   WAS_REPLICATED(Reason.RECORDS_ON_LOST_NODE, LostPodChecks::checkWasReplicated),
   /** A target that formed a separate cluster holds no data that a restart would lose. */
   ISOLATED_NODE_EMPTY(Reason.ISOLATED_NODE_HAS_DATA, NodeLossChecks::checkIsolatedNodeEmpty),
@@ -134,7 +141,10 @@ public enum SafetyCheck {
   MINIMUM_LOWERED(Reason.MIN_CLUSTER_SIZE_NOT_LOWERED, MembershipChecks::checkMinimumLowered),
   /** No node stops writes while the pods are away or when they start. */
   ENOUGH_CAPACITY(Reason.INSUFFICIENT_CAPACITY, CapacityChecks::checkCapacity),
-  /** If the records fit only with a hold of migrations, every pod has been told to hold. */
+  /**
+   * If the other nodes have no room to copy the target's records, every pod has the annotation that
+   * pauses migrations while the target is away.
+   */
   HOLD_PREPARED(Reason.HOLD_NOT_PREPARED, CapacityChecks::checkHoldPrepared),
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),

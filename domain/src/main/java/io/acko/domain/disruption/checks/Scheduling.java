@@ -7,7 +7,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Decides when a disruption is wanted. None of this protects data: that is {@link Invariants}. */
+/**
+ * Selects the checks that decide when a disruption may start, such as {@code spec.paused},
+ * maintenance windows, canary approval and running backups. The checks that protect data are
+ * selected by {@link Invariants}.
+ */
 final class Scheduling {
   private Scheduling() {}
 

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Checks whether a disruption may start at this time. */
+/**
+ * Makes a disruption wait until the operator has recorded the current spec and earlier disruptions
+ * have ended.
+ */
 final class TimingChecks {
   private TimingChecks() {}
 
@@ -21,7 +24,8 @@ final class TimingChecks {
   static List<String> checkNoOtherDisruption(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     List<Disruption> started = context.operatorState().journal().started();
-    // An open restart or repair may end only if its own pod is stopped again, or a stall is ended.
+    // An unfinished restart or repair normally blocks. It does not if the new disruption may be
+    // needed to finish it, by stopping the same pod again or by ending stalled migrations.
     boolean repairs =
         context.effect().endsStall()
             || (!context.targets().isEmpty()

@@ -1,6 +1,7 @@
 /**
- * Judges the facts by the six safety invariants. {@code DisruptionGuard} is the entry, and {@code
- * SafetyCheck} lists the checks.
+ * The checks that must pass before a pod is stopped. Start at {@code DisruptionGuard}, which runs
+ * them. {@code SafetyCheck} lists the checks, and {@code Invariants} selects those that a
+ * disruption needs.
  */
 @NullMarked
 package io.acko.domain.disruption.checks;

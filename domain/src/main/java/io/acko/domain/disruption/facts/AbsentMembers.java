@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The former members that are known to be outside the Aerospike cluster. The remaining nodes copy
- * their records, unless they hold migrations.
+ * The pods that were members of the Aerospike cluster and are known to have left it. The remaining
+ * nodes copy their records, unless a {@link MigrationHold} has paused that copying.
  *
  * @param pods the absent members, including those that {@code maxIgnorablePods} excludes; not empty
  * @param remaining the pods that form the cluster now
@@ -48,8 +48,9 @@ public record AbsentMembers(List<String> pods, List<String> remaining, int forme
   }
 
   /**
-   * Returns whether the remaining nodes are known to have no room for the copy. Their migrations
-   * then end only after the absent pods are back, or stop writes.
+   * Returns whether the remaining nodes are known to have no room for the records of the absent
+   * pods. Their migrations then either wait until those pods are back, or fill the nodes until
+   * writes stop.
    */
   boolean cannotBeCopied(SafetyContext context) {
     if (context.nodes().stream().anyMatch(node -> node.holdsMigrations() || node.isFull())) {

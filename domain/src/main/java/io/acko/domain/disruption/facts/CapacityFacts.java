@@ -24,9 +24,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Says which forecasts apply to a disruption, and to each part of the spec that is not applied. */
+/**
+ * Makes the capacity forecasts for a disruption or for an edit of the spec.
+ *
+ * <p>A forecast predicts how full each Aerospike node will be, and one action can need several. A
+ * restart, for example, needs one for the time in which the other nodes store the pod's records,
+ * and one for the pod's start with the new settings.
+ */
 public final class CapacityFacts {
-  /** A refused drain needs this much more room, so that client load does not toggle the PDB. */
+  /**
+   * Once the PDB refuses drains, they are allowed again only if 2% more data would fit. Otherwise
+   * small changes of the usage would toggle the PDB.
+   */
   private static final double HYSTERESIS = 1.02;
 
   private final SafetyContext context;
@@ -94,7 +103,8 @@ public final class CapacityFacts {
             : context.observed().withLastValidSpec().spec();
     Assessment withRecords =
         judged.starting(pods, node -> withIdOf(accepted, node.restarted(List.of())));
-    // Every reconcile asks this for each pod, and finding the emptied storage parses the spec.
+    // Return early if the pod fits even with all its records. Finding the namespaces that start
+    // empty parses the spec, and every reconcile runs this method for each pod.
     if (withRecords.breaches().isEmpty()) {
       return List.of(judged.whileAway(pods), withRecords);
     }
@@ -123,8 +133,10 @@ public final class CapacityFacts {
   }
 
   /**
-   * Returns whether the other nodes are enough for all replicas, and have the room for them or hold
-   * migrations. Under a hold, some records have one running copy with or without a refill.
+   * Returns whether these pods may start with empty storage, to be refilled by the other nodes. The
+   * other nodes must number at least the replication factor. They must also have room for all
+   * replicas, unless a {@link MigrationHold} applies. During a hold, some records have only one
+   * running copy with or without a refill.
    */
   public boolean allowsRefill(List<String> pods, String namespace) {
     long staying =
@@ -153,7 +165,8 @@ public final class CapacityFacts {
     if (!MigrationHold.isActive(context)) {
       return withCopy.toList();
     }
-    // A hold avoids the copy, but it can fail, so it is not relied on to prevent record eviction.
+    // While migrations are held, the nodes do not copy the absent pod's records. A hold can fail,
+    // however, so record eviction is still checked as if they did.
     return Stream.concat(
             ofLimits(cluster).stream(),
             withCopy.filter(rack -> !rack.breaches(Limit.Outcome.EVICTS).isEmpty()))
@@ -179,9 +192,10 @@ public final class CapacityFacts {
   }
 
   /**
-   * Returns the forecast for the factors of the spec. They take effect before the rest of it, so
-   * they must fit on the nodes that serve now, and then on those that a scale-down leaves. Once one
-   * node has a factor, the others must get it, or migrations stall.
+   * Returns the forecast for the replication factors of the spec. New factors take effect before
+   * the rest of the spec. The replicas must therefore fit on the nodes that serve now, and also on
+   * the nodes that remain after a scale-down. Once one node has a new factor, the others must get
+   * it too, or migrations stall.
    */
   public Assessment ofReplicas() {
     Assessment present = forEdits().withReplicas(desiredFactors());
@@ -207,7 +221,10 @@ public final class CapacityFacts {
     return added.isEmpty() ? Optional.empty() : Optional.of(cluster.adding(added));
   }
 
-  /** Returns the node after a start with the spec. One of a removed rack keeps its limits. */
+  /**
+   * Returns the node as it would be after a start with the spec. A node of a removed rack keeps its
+   * limits.
+   */
   public NodeCapacity asSpecified(NodeCapacity node) {
     return context
         .pod(node.pod())
@@ -217,9 +234,9 @@ public final class CapacityFacts {
   }
 
   /**
-   * Returns the cluster by which every edit of a limit or a factor is judged. Most such edits wait
-   * until it is stable. A revert or a repair does not wait, so it has to fit on the nodes that have
-   * not left, which may store a copy of the other nodes' records.
+   * Returns the capacity against which an edit of a limit or a replication factor is checked. It
+   * assumes that the running nodes have copied the records of all absent nodes. Most edits wait
+   * until the cluster is stable, but a revert or a repair is applied while nodes are absent.
    */
   private ClusterCapacity forEdits() {
     return cluster.whileAway(copiedMembers()).completed();
@@ -238,7 +255,11 @@ public final class CapacityFacts {
     return DeferredFactors.inEffect(context).byNamespace();
   }
 
-  /** A limit that was raised by hand must not hold back a change that leaves the servers alone. */
+  /**
+   * Returns whether the spec changes the rack's server configuration or memory limit. Only such
+   * racks are checked. Otherwise a limit that the user raised directly on a server could block an
+   * unrelated edit.
+   */
   private boolean isEdited(Rack rack) {
     Optional<ClusterSpec> inEffect =
         context.observed().status().lastValidSpec().map(ClusterSpec::read);

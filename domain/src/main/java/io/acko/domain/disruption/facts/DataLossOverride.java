@@ -16,10 +16,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The namespaces in which the user accepts data loss for one change (ADR 0077).
+ * The user's consent to lose data in some Aerospike namespaces (ADR 0077).
  *
- * <p>The annotation has the form {@code NAMESPACE,NAMESPACE@CHANGE_ID}. The ID is computed from the
- * resource, so the annotation expires without any write or stored state. There is no wildcard.
+ * <p>The operator blocks a change that may lose records. To continue anyway, the user sets {@link
+ * #ANNOTATION} to {@code NAMESPACE,NAMESPACE@CHANGE_ID}. The ID is computed from the resource and
+ * is different for the next change, so a forgotten annotation has no effect later. There is no
+ * wildcard.
  *
  * @param value the annotation; empty if it is not set
  * @param changeId the ID of the current change
@@ -36,7 +38,8 @@ public record DataLossOverride(
   public static DataLossOverride of(ClusterResource resource) {
     JsonObject spec = resource.spec().document();
     String id = changeId(resource.generation(), spec);
-    // A repair or a revert leaves the applied spec as it is, and ends when the cluster is Ready.
+    // During a repair or a revert, the spec equals the applied spec. The ID then includes the time
+    // of the last readiness change, so that the consent expires when the cluster is Ready.
     if (resource.status().appliedSpec().equals(Optional.of(spec))) {
       id =
           JsonDigest.of(
@@ -56,8 +59,9 @@ public record DataLossOverride(
   }
 
   /**
-   * Identifies a change that is not applied yet. The generation distinguishes a repetition of the
-   * same change; the spec, a template resync or a recreated resource.
+   * Returns the ID of a change that is not applied yet. It includes the generation, so that
+   * repeating an edit gives a new ID. It includes the spec, because a template resync or a
+   * recreated resource can have another spec under the same generation.
    */
   public static String changeId(long generation, JsonObject effectiveSpec) {
     return JsonDigest.of(generation + " " + JsonPrinter.print(effectiveSpec));

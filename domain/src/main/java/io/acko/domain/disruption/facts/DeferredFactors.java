@@ -17,8 +17,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Defers a reduction of the replication factor to 1 until the rest of the spec is applied. A
- * restart or a removal loses nothing while there is a second replica (ADR 0024).
+ * Postpones lowering a replication factor to 1 (ADR 0024).
+ *
+ * <p>One edit can lower the factor to 1 and also restart or remove pods. The operator then keeps
+ * the present factor until those pods are done, because stopping a pod loses nothing while there is
+ * a second replica.
  */
 public final class DeferredFactors {
   private DeferredFactors() {}
@@ -36,7 +39,8 @@ public final class DeferredFactors {
     SortedMap<String, Integer> kept = new TreeMap<>();
     for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = desired.getKey();
-      // A cache may need the room of its second replicas for the change. A single pod gains none.
+      // If the user accepts data loss, the factor is lowered at once, because the change may need
+      // the room of the second replicas. In a cluster of one pod, that would free no room.
       boolean isExpendable = context.spec().size() > 1 && context.dataLossOverride().covers(name);
       int present = desired.getValue() == 1 && !isExpendable ? presentFactor(context, name) : 1;
       if (present > 1) {
@@ -90,7 +94,10 @@ public final class DeferredFactors {
                     set.retainedReplicas() > set.target() || needsRestart(context.observed(), set));
   }
 
-  /** Compares with the spec, which the StatefulSet may not have yet. */
+  /**
+   * Returns whether a pod of the rack must restart. Pods are compared with the spec, because the
+   * StatefulSet may not have been updated yet.
+   */
   private static boolean needsRestart(ObservedCluster observed, RackStatefulSet set) {
     if (set.rack().isEmpty()) {
       return false;

@@ -6,7 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A disruption and the pods that it would stop.
+ * A request to stop pods for a restart, repair, scale-down or hibernation. The safety checks decide
+ * whether it is granted.
  *
  * @param pods pod names; exactly one for a repair or a scale-down
  */

@@ -6,8 +6,11 @@ import io.acko.domain.status.DisruptionType;
 import java.util.List;
 
 /**
- * What a disruption does to the cluster. {@code Invariants} judges only this value, and not why the
- * pods are stopped.
+ * What a disruption does to the cluster: which pods stop, what the cluster loses with them, and
+ * whether they return.
+ *
+ * <p>{@code Invariants} selects the safety checks from this value alone. Two disruptions with the
+ * same effect therefore get the same checks, whatever their reasons are.
  *
  * @param pods the pods that stop while the others keep running; empty if all stop together
  * @param skipsMigrations whether it does not wait for migrations, because they cannot finish
@@ -22,7 +25,10 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
   public enum Stops {
     /** A server that is part of the cluster. */
     MEMBER,
-    /** A server or a volume that the cluster does without, but that may hold a last replica. */
+    /**
+     * A pod that is not a working member, but whose server or volume may hold the last replica of
+     * some records.
+     */
     UNREADY_POD,
     /** Like {@link #UNREADY_POD}, but its kubelet cannot confirm that the server has ended. */
     LOST_POD,
@@ -136,19 +142,28 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     return stops != Stops.MEMBER && returns == Returns.AS_SPECIFIED;
   }
 
-  /** Returns whether the cluster may need it to become stable. */
+  /**
+   * Returns whether this disruption fixes a fault, so that the cluster may not become stable
+   * without it.
+   */
   public boolean repairs() {
     return replacesBrokenPod() || endsStall();
   }
 
-  /** Returns whether the other nodes have to take over records that they do not miss yet. */
+  /**
+   * Returns whether the cluster loses a copy that it still counts on: a working member stops while
+   * the others run, or a pod that may have data is removed permanently.
+   */
   public boolean takesCopyAway() {
     return returns == Returns.NEVER
         ? stops != Stops.NOTHING
         : stops == Stops.MEMBER && !pods.isEmpty();
   }
 
-  /** Returns whether its safety depends on the other nodes. A removal cannot be undone. */
+  /**
+   * Returns whether the state of the other nodes must be checked. That is always so for the removal
+   * of a pod, which cannot be undone.
+   */
   public boolean reliesOnCluster() {
     return stops != Stops.NOTHING || returns == Returns.NEVER;
   }

@@ -36,8 +36,8 @@ public final class EphemeralStorage {
   }
 
   /**
-   * Returns whether nothing of a pod outlives its server: its StatefulSet has no hostPath volume,
-   * and each of its PVCs is known to have no volume yet.
+   * Returns whether the pod cannot have any data on persistent storage: it has no hostPath volume,
+   * and all its PVCs are known to be unbound.
    */
   static boolean hasNoPersistentData(ObservedCluster observed, RackTopology topology, String pod) {
     return hasOnlyPvcs(

@@ -17,7 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds the nodes that reject writes, and says whether the spec gives them room. */
+/**
+ * Finds the Aerospike nodes that are so full that they reject writes, and decides whether the spec
+ * gives them more room. A full node normally blocks restarts, but the restart that adds room must
+ * be allowed.
+ */
 public final class FullNodes {
   /** The parts of the spec that decide how much system memory a server has. */
   private static final List<Function<JsonObject, Optional<JsonValue>>> MEMORY_FIELDS =
@@ -46,7 +50,8 @@ public final class FullNodes {
     }
 
     /**
-     * Open blocks may still take client writes, but migrations fill them and then stall (8.1.2).
+     * Describes the node's state for a message. A node without free blocks may still accept client
+     * writes into partly filled blocks, but migrations fill those and then stall (server 8.1.2).
      */
     public String state() {
       return isOutOfBlocks() && !namespace.stopWrites().is(true)
@@ -72,7 +77,10 @@ public final class FullNodes {
 
   private FullNodes() {}
 
-  /** Leaves out a namespace that is being removed, whose last nodes may fill up. */
+  /**
+   * Returns the full nodes. A namespace that is being removed is left out, because the last nodes
+   * that have it may fill up during the rollout.
+   */
   public static List<Node> of(SafetyContext context) {
     return nodes(context).stream()
         .filter(node -> node.isFull() && NamespacePresence.isInSpec(context, node.name()))
@@ -120,7 +128,10 @@ public final class FullNodes {
                 .orElseGet(node::limits));
   }
 
-  /** Compares the spec with what the nodes run, so that it also holds for a reverted change. */
+  /**
+   * Compares the spec with the limits of the running nodes, so that the result is also correct
+   * after a reverted edit.
+   */
   private static boolean addsRoom(
       SafetyContext context, List<Node> nodes, Function<Node, NamespaceLimits> running) {
     return nodes.stream()
@@ -136,7 +147,10 @@ public final class FullNodes {
                             .isPresent()));
   }
 
-  /** Smaller storage in memory is a cure for a node that lacks memory. */
+  /**
+   * Returns whether the spec raises the node's limits. If the node lacks memory, a smaller storage
+   * size counts too, because in-memory storage then takes less memory.
+   */
   private static boolean raisesLimits(SafetyContext context, Node node, NamespaceLimits running) {
     return context
         .pod(node.pod())

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Keeps the replacement of a lost pod off every volume that the old server may still write to (ADR
- * 0081). Access modes do not ensure that: Kubernetes releases even a ReadWriteOncePod volume once
- * the pod object is gone.
+ * Prevents two servers from writing to one volume when a lost pod is replaced (ADR 0081).
+ *
+ * <p>If a Kubernetes node is unreachable, the server on it may still run. The new pod must
+ * therefore get new volumes, unless that node is confirmed to be shut down. Access modes do not
+ * ensure this: Kubernetes releases even a ReadWriteOncePod volume once the pod object is gone.
  */
 public final class LostPodVolumes {
   private LostPodVolumes() {}

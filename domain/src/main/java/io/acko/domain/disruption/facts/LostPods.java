@@ -7,7 +7,10 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the pods that {@code spec.lifecycle.replaceLostPodsAfter} applies to. */
+/**
+ * Finds the pods whose Kubernetes node is lost. If the user has set {@code
+ * spec.lifecycle.replaceLostPodsAfter}, the operator may replace them after that time.
+ */
 public final class LostPods {
   private LostPods() {}
 

@@ -14,18 +14,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether the Aerospike nodes hold migrations while a pod is away (ADR 0096).
+ * Decides whether the Aerospike nodes pause migrations while a pod is away. Such a pause is called
+ * a hold (ADR 0096).
  *
- * <p>Normally the other nodes copy the records of an absent pod. If the copy does not fit, it stops
- * writes without restoring the second replica, so the nodes wait for the pod instead. The pods get
- * this decision beforehand in an annotation, because a pod eviction does not pass through the
- * operator. The operator ends a hold through the same annotation, once the copy would fit.
+ * <p>Normally the other nodes copy the records of an absent pod. If they have no room for that
+ * copy, they fill up and stop writes without restoring the second replica. With a hold, they wait
+ * for the pod to return instead.
+ *
+ * <p>The operator writes the decision to a pod annotation in advance, because a pod eviction does
+ * not pass through the operator. It ends a hold through the same annotation, once the copy would
+ * fit.
  */
 public final class MigrationHold {
-  /** The pods are told a little early, so that growing data does not close the PDB first. */
+  /**
+   * Holds are enabled when the copy would not fit with 2% more data. The pods thus have the
+   * annotation before growing data makes the PDB block evictions.
+   */
   private static final double GROWTH_TO_BEGIN = 1.02;
 
-  /** Larger, so that client load does not toggle the annotation. */
+  /**
+   * Holds stay enabled until the copy would fit with 6% more data, so that small changes of the
+   * usage do not toggle the annotation.
+   */
   private static final double GROWTH_TO_KEEP = 1.06;
 
   private MigrationHold() {}
@@ -124,7 +134,11 @@ public final class MigrationHold {
         .is(true);
   }
 
-  /** A delayed request can name the size from before a scale-down, so that no pod ends the hold. */
+  /**
+   * Returns whether migrations are held although no pod is absent. A delayed request for a hold can
+   * name the cluster size from before a scale-down. That size is never reached again, so the
+   * operator has to end the hold.
+   */
   private static boolean holdsForNoPod(SafetyContext context) {
     int pods = context.topology().pods().size();
     return FormedCluster.allOf(context.observed()).stream()
@@ -133,8 +147,9 @@ public final class MigrationHold {
   }
 
   /**
-   * A scale-down and some refills wait for the copy, because the forecast has shown that it fits.
-   * The pod that leaves does not know that, so it may have begun a hold.
+   * Returns whether the operator is waiting for the other nodes to copy this pod's records, as in a
+   * scale-down and some refills. The forecast has then shown that the copy fits. The leaving pod
+   * does not know that, and may have begun a hold that must be ended.
    */
   private static boolean isCopyPlanned(PersistedOperatorState state, String pod) {
     return state.journal().scaleDown().filter(entry -> entry.pods().containsKey(pod)).isPresent()
@@ -146,8 +161,10 @@ public final class MigrationHold {
   }
 
   /**
-   * A hold also avoids a copy that only just fits, and record evictions that the user accepts. A
-   * user who removes pods has asked for that copy, so it is then judged as the scale-down is.
+   * Returns the capacity with which to decide whether the copy fits. Normally it includes a reserve
+   * for growth, so that a hold also avoids a copy that only just fits. During a scale-down the user
+   * has requested the copy, so there is no reserve, and record evictions that the user accepts do
+   * not count.
    */
   private static ClusterCapacity withReserve(ObservedCluster observed, ClusterCapacity cluster) {
     if (observed.spec().size() < cluster.layout().nodes().size()) {
@@ -157,8 +174,9 @@ public final class MigrationHold {
   }
 
   /**
-   * The counter of migrations reads 0 for a moment after a pod has left (server 8.1.2), so a
-   * cluster that holds migrations never counts as settled.
+   * Measures the capacity if all members are present and no migration is running. The counter of
+   * migrations reads 0 for a moment after a pod has left (server 8.1.2), so a cluster that holds
+   * migrations never counts as settled.
    */
   private static Optional<ClusterCapacity> measureIfSettled(SafetyContext context) {
     int members = context.members().size();

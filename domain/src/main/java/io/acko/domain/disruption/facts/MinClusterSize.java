@@ -53,15 +53,17 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
         specified(context.spec())
             .map(value -> value.reachable(context))
             .orElseGet(() -> calculated(context));
-    // The edit that ends an outage must also work while the rest of the spec cannot be applied.
+    // The user may lower min-cluster-size to end an outage. That value is used even if the rest of
+    // the new spec cannot be applied.
     return specified(context.observed().resource().requestedSpec())
         .filter(requested -> requested.size <= accepted.size)
         .orElse(accepted);
   }
 
   /**
-   * One edit can raise both the size and the minimum. A new pod that started with the higher
-   * minimum before enough pods have joined would dissolve the running cluster (server 8.1.2).
+   * Limits the value to the number of pods that have joined. One edit can raise both the size and
+   * the minimum. A new pod that started with the higher minimum before enough pods have joined
+   * would dissolve the running cluster (server 8.1.2).
    */
   private MinClusterSize reachable(SafetyContext context) {
     return RecordHolders.latest(context)
@@ -94,9 +96,11 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   }
 
   /**
-   * Normally only the nodes that have joined are counted, so that a pod which cannot start or join
-   * does not make the next failure an outage. During an outage, every pod is counted that has
-   * passed its init containers, because its server could complete the cluster at any moment.
+   * Counts the nodes that add to the cluster size but are not among the required members.
+   *
+   * <p>Normally only nodes that have joined are counted. Otherwise a pod that cannot start would
+   * raise the minimum, and the next failure would be an outage. During an outage, every pod that
+   * has passed its init containers is counted, because its server could join at any moment.
    */
   private static int nodesWithoutRecords(ObservedCluster observed, RequiredMembers required) {
     boolean isOutage = !required.arePresent(observed);
@@ -114,7 +118,10 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
     return observed.pods().stream().filter(pod -> !required.pods().contains(pod.name()));
   }
 
-  /** Nodes without a cluster all have the key 0, and may be about to form one together. */
+  /**
+   * Returns whether the pod reports the same cluster key as a required member. Nodes without a
+   * cluster all have the key 0, and may be about to form one together.
+   */
   private static boolean isWithRequiredMember(
       ObservedCluster observed, RequiredMembers required, String pod) {
     return observed.clusterKey(pod) instanceof Reading.Known(var key)
@@ -145,8 +152,9 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   }
 
   /**
-   * Nodes that are cut off must not get the lower value of a cluster that has recovered without
-   * them. They would form a second cluster, and serve their outdated records.
+   * Returns the minimum for one server. Nodes that are cut off must not get the lower value of a
+   * cluster that has recovered without them. They would form a second cluster, and serve their
+   * outdated records.
    */
   private int valueFor(ObservedCluster observed, String pod, int running) {
     if (required.isEmpty() || isWithRequiredMember(observed, required.get(), pod)) {
@@ -160,7 +168,8 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   }
 
   /**
-   * A takeover changes no value on a pod of the Go operator. Only a later edit of the value does.
+   * Returns whether the pod keeps its value because the Go operator created it. After a takeover,
+   * such a pod gets a new value only when the user edits {@code min-cluster-size}.
    */
   private static boolean isLeftAlone(ObservedCluster observed, ObservedPod pod) {
     return pod.revision().templateHash().isEmpty()

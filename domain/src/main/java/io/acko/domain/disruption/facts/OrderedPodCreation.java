@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * With {@code OrderedReady}, a StatefulSet creates no pod after one whose sidecar fails. The
- * restart that corrects the sidecar therefore cannot wait for those pods.
+ * Detects the waits that {@code podManagementPolicy: OrderedReady} causes.
+ *
+ * <p>With that policy, a StatefulSet creates or removes a pod only when the earlier pods are Ready.
+ * If a sidecar of one pod fails, for example, the later pods are never created. The restart that
+ * fixes the sidecar must then not wait for those pods, or it would wait forever.
  */
 public final class OrderedPodCreation {
   private OrderedPodCreation() {}

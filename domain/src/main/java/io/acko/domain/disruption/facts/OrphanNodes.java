@@ -6,14 +6,15 @@ import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.spec.ClusterSpec;
 
 /**
- * Detects Aerospike nodes that started while replication factors differed.
+ * Detects orphans: Aerospike nodes that could not join the cluster, because they started while the
+ * nodes had different replication factors.
  *
- * <p>Such a node reports that it is a member but belongs to no cluster. Migrations stay stalled,
- * even after the factors are equal again, until a member leaves (server 8.1.2). The node owns no
+ * <p>An orphan reports that it is a member, but belongs to no cluster. Migrations stay stalled
+ * until a member leaves, even after the factors are equal again (server 8.1.2). An orphan owns no
  * partitions, so restarting it loses no data.
  *
- * <p>A node that stalls in a cluster of its own is not an orphan. It has a partition map, so it may
- * get a write at any time, and it rejoins without a restart: see {@link StalledMigrations}.
+ * <p>A node that has formed a cluster of its own is not an orphan. It may receive a write at any
+ * time, and it rejoins without a restart: see {@link StalledMigrations}.
  */
 public final class OrphanNodes {
 

@@ -15,11 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Derives the {@link PodFacts} from one observation and the stored history. */
+/**
+ * Determines for each pod whether its server is a member of the cluster, and whether it may hold
+ * records. It derives these {@link PodFacts} from one observation and the history in the status.
+ */
 record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopology topology) {
   /**
-   * The StatefulSet controller creates a pod right after its PVCs. No pod can start, receive a
-   * partition and be replaced within this time.
+   * A PVC that is at most this much older than its pod was not used by an earlier pod. No pod can
+   * start, receive a partition and be replaced within this time.
    */
   private static final Duration CREATED_TOGETHER = Duration.ofSeconds(3);
 
@@ -70,7 +73,7 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
   }
 
   private boolean hasEmptyVolumes(String pod, Membership membership) {
-    // A cluster that was created too large has no stable snapshot.
+    // A cluster that was created with more pods than can run has never been stable.
     if (membership == Membership.NEVER_JOINED || history.lastStable().isEmpty()) {
       return !mayHaveHadPredecessor(pod);
     }
@@ -80,8 +83,9 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
   }
 
   /**
-   * A node that joins and leaves during the migrations is in no stable snapshot, but may have
-   * received the only replica of a partition.
+   * Returns whether an earlier pod of this name may have left records on the volumes. A node that
+   * joins and leaves during migrations is never recorded as a stable member, but may have received
+   * the only replica of a partition.
    */
   private boolean mayHaveHadPredecessor(String pod) {
     Optional<Instant> created = observed.pod(pod).flatMap(ObservedPod::creationTime);
@@ -95,7 +99,10 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
             ref -> observed.object(ref).map(pvc -> isUnused(pvc, created)).orElse(true));
   }
 
-  /** Every node that joins changes the cluster key. */
+  /**
+   * Returns whether the cluster key is unchanged, which proves that no node has joined since the
+   * snapshot.
+   */
   private boolean hasSameKey(StableClusterSnapshot stable) {
     return stable.pods().keySet().stream()
         .anyMatch(pod -> observed.clusterKey(pod).is(stable.clusterKey()));

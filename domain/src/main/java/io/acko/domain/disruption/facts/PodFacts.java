@@ -1,7 +1,8 @@
 package io.acko.domain.disruption.facts;
 
 /**
- * What the invariants need to know about one pod. {@link PodClassifier} derives it.
+ * What the safety checks need to know about one pod: whether its server is in the cluster, and
+ * whether it may hold records. {@link PodClassifier} derives these facts.
  *
  * @param desired false if a scale-down will remove the pod
  */
@@ -24,7 +25,7 @@ public record PodFacts(Membership membership, Data data, boolean desired) {
     MEMBER
   }
 
-  /** The records that would go with the pod and its volumes. */
+  /** The records that would be deleted together with the pod and its volumes. */
   public enum Data {
     /** The observation proves that there are none. */
     NONE,
@@ -34,7 +35,10 @@ public record PodFacts(Membership membership, Data data, boolean desired) {
     UNKNOWN
   }
 
-  /** Returns whether the cluster has not admitted this pod. An earlier one may have joined. */
+  /**
+   * Returns whether this pod has never joined the cluster. An earlier pod of the same name may have
+   * joined.
+   */
   public boolean isNew() {
     return membership == Membership.NEVER_JOINED
         || (membership == Membership.REFUSED && data == Data.NONE);

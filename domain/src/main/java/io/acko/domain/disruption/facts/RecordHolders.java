@@ -24,9 +24,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The pods that together held all replicas of all records at one time, and what has happened to
- * their storage since then. Community Edition does not report which records it misses, so every
- * statement about missing copies starts from such a snapshot.
+ * Determines which pods still have their stored records.
+ *
+ * <p>Community Edition does not report which records are missing. The operator therefore keeps a
+ * snapshot of the pods that together had all replicas of all records. These pods are called the
+ * holders. This class compares the snapshot with the present pods and PVCs, to find the holders
+ * that have stopped or lost their storage.
  */
 public record RecordHolders(SafetyContext context, StableClusterSnapshot snapshot) {
 
@@ -69,7 +72,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         || hasOtherDataFiles(pod);
   }
 
-  /** A PVC for logs or for the work directory does not. */
+  /** Returns whether the PVC stores Aerospike records, and not only logs or the work directory. */
   private boolean holdsRecords(String pvc, String pod) {
     return context
         .observed()
@@ -190,8 +193,9 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   /**
-   * Returns how many replicas of one record these holders can have. Replicas that were placed
-   * across racks stay so until another holder restarts, which may give it another node ID.
+   * Returns the most replicas of one record that these holders can have: one per pod, or one per
+   * rack if replicas were placed across racks. That placement is relied on only until another
+   * holder restarts, because a restart may change its node ID.
    */
   public int replicasOn(List<String> some) {
     boolean isAcrossRacks =

@@ -11,7 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the user wants emptied in a restart, whether or not that is safe. */
+/**
+ * Determines for which pods and namespaces the user has requested a refill.
+ *
+ * <p>In a refill, a pod restarts with empty storage, and the other Aerospike nodes copy the records
+ * back to it. The user requests it for all planned restarts or in a single operation. The safety
+ * checks decide separately whether it is safe.
+ */
 public final class RefillRequest {
   private RefillRequest() {}
 
@@ -23,8 +29,9 @@ public final class RefillRequest {
   }
 
   /**
-   * Returns whether an operation asks to refill a pod whose server fails. Only a person can ask for
-   * that. An outdated pod keeps its storage, because the change of the spec may be the cure.
+   * Returns whether the user has requested, in an operation, the refill of a pod whose server
+   * fails. The operator never decides that by itself. An outdated pod keeps its storage, because
+   * the new spec may already fix the failure.
    */
   public static boolean repairs(SafetyContext context, String name) {
     Optional<ObservedPod> found = context.pod(name);

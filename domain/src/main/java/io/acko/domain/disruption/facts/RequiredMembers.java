@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How many of which pods must run, so that every stored record has a running copy (ADR 0097).
+ * The pods that store the records, and how many of them must run so that every record has a running
+ * copy (ADR 0097). {@link MinClusterSize} is derived from this.
  *
  * <p>With five pods and two replicas, for example, any four pods have every record. If the volume
  * of one pod is lost, all of the other four are required, and its empty replacement does not count.
@@ -50,7 +51,10 @@ public record RequiredMembers(List<String> pods, int count) {
         .flatMap(dispensable -> among(holders.intact(), holders.pods().size() - dispensable));
   }
 
-  /** No wait brings back a lost volume, so at most all remaining pods are required. */
+  /**
+   * Limits the count to the pods that still have their records, because waiting does not bring back
+   * a lost volume.
+   */
   private static Optional<RequiredMembers> among(List<String> pods, int count) {
     return pods.isEmpty()
         ? Optional.empty()
@@ -82,7 +86,10 @@ public record RequiredMembers(List<String> pods, int count) {
     return factors;
   }
 
-  /** A cluster with its replicas across racks promises to keep serving without its largest rack. */
+  /**
+   * Returns the size of the largest rack if replicas are placed across racks, and otherwise 0. Such
+   * a cluster must keep serving when a whole rack is down.
+   */
   private static int podsOfDispensableRack(RecordHolders holders) {
     boolean isPromised =
         holders
@@ -160,9 +167,9 @@ public record RequiredMembers(List<String> pods, int count) {
   }
 
   /**
-   * Returns the pods whose server is stopped, loading its records or unreachable. A started server
-   * that does not respond to the operator is not absent while the other nodes count an unseen
-   * member.
+   * Returns the pods whose server is stopped, loading its records or unreachable. If the nodes
+   * report more members than have responded to the operator, a started server that does not respond
+   * may be one of those members. It then does not count as absent.
    */
   public List<String> absent(ObservedCluster observed) {
     boolean hasUnseenMembers =

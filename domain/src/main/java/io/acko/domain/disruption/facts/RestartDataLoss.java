@@ -14,7 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides whether the targets of a disruption return with the data of a namespace. */
+/**
+ * Decides whether a pod that is stopped comes back with its records of an Aerospike namespace. It
+ * does not, for example, if the namespace is only in memory, if its data files change, or if its
+ * PVC is deleted.
+ */
 public final class RestartDataLoss {
   private RestartDataLoss() {}
 
@@ -42,7 +46,8 @@ public final class RestartDataLoss {
     if (!ClusterPvcs.of(context.observed()).beingDeleted(pod).isEmpty()) {
       return Optional.of("a PVC of the pod is being deleted");
     }
-    // No spec counts as applied during a stall, so each further enlargement would be blocked.
+    // A restart that ends stalled migrations skips the comparison below. No spec counts as applied
+    // during a stall, so the comparison would block each further increase of the storage.
     if (context.effect().endsStall()
         || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()) {
       return Optional.empty();

@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Describes the downtime of restarting a pod that keeps the only replica of records on a PVC. */
+/**
+ * Words the notice that a restart makes some records unavailable. If a namespace has one replica
+ * and is stored on PVCs, a restart keeps the pod's records, but clients cannot read them until the
+ * pod has loaded them again.
+ */
 public final class RestartDowntime {
   private RestartDowntime() {}
 

@@ -26,8 +26,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The cluster as the safety checks see it: one observation, the stored history and the facts about
- * each pod. {@link #with} adds the effect to judge, without classifying the pods again.
+ * The input of every safety check: one observation of the cluster, the history from the status, and
+ * the facts about each pod.
+ *
+ * <p>{@link #with} adds the {@link Effect} of the disruption to check. The pods that this
+ * disruption would stop are called the targets.
  *
  * @param ignored pods that are outside the cluster and are excluded from the checks
  * @param members the pods that must form one cluster
@@ -114,9 +117,12 @@ public record SafetyContext(
   }
 
   /**
-   * Returns pods that never started, up to {@code maxIgnorablePods} per rack. Surplus pods without
-   * data are ignored without that limit, or each would block the removal of the others. Pods that
-   * will stay are subject to it, because scale-up comes before scale-down.
+   * Returns the pods that the checks do not wait for. These are mainly pods that never started, up
+   * to {@code maxIgnorablePods} per rack.
+   *
+   * <p>Empty pods that a scale-down will remove are ignored without that limit, or each would block
+   * the removal of the others. The limit does apply to new pods that will stay, because a scale-up
+   * must finish before a scale-down.
    */
   private Set<String> ignorable(Effect next) {
     List<String> targets = next.pods();
@@ -130,7 +136,8 @@ public record SafetyContext(
           .limit(spec().rackConfig().maxIgnorablePods().of(set.replicas()))
           .forEach(ignorable::add);
     }
-    // Only a removal lets the pod join. After a restart, its target would be refused instead.
+    // A pod cannot join a cluster that has its maximum size until another pod is removed. A restart
+    // must not ignore that pod, which would take the place of the restarted one.
     if (next.equals(Effect.NONE) || next.returns() == Effect.Returns.NEVER) {
       displacedPod().ifPresent(ignorable::add);
     }

@@ -22,8 +22,8 @@ import java.util.Optional;
  */
 public final class StalledMigrations {
   /**
-   * After each cluster change every cluster looks stalled for milliseconds, or seconds on a slow
-   * host.
+   * How long a stall must last to be believed. After each membership change, even a healthy cluster
+   * looks stalled for milliseconds, or for seconds on a slow host.
    */
   public static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
 
@@ -32,7 +32,10 @@ public final class StalledMigrations {
       "no Aerospike node allows migrations. If this lasts for two minutes, the nodes "
           + "met with different replication factors, and the operator makes them rejoin";
 
-  /** How long the partitions that remain for a full node must stay the same. */
+  /**
+   * How long the number of partitions left to migrate must stay the same before a full node counts
+   * as stalled.
+   */
   private static final Duration NO_PROGRESS = Duration.ofSeconds(30);
 
   private StalledMigrations() {}
@@ -44,7 +47,11 @@ public final class StalledMigrations {
             .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent());
   }
 
-  /** The pods may hold the only replica of some records, so all data has to be on PVCs. */
+  /**
+   * Returns whether migrations are stuck because these pods have no free blocks, and a restart
+   * gives them more. The pods may hold the only replica of some records, so all data has to be on
+   * PVCs.
+   */
   private static boolean awaitsFreeBlocks(SafetyContext context, List<String> pods) {
     long remaining =
         context.nodes().stream()

@@ -1,5 +1,6 @@
 /**
- * What one observation and the stored history say about pods, replicas and room. Facts call no
+ * Facts about pods, replicas and capacity, derived from one observation of the cluster and the
+ * history in the status. The safety checks use these facts; this package does not depend on the
  * checks.
  */
 @NullMarked

@@ -33,8 +33,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Detects that all replicas of some records may be gone. Community Edition does not report that, so
- * the storage of each node is compared with that of the last stable state.
+ * Detects that records may have been lost, which Community Edition does not report.
+ *
+ * <p>Whenever the cluster is stable, the operator records its pods, containers and PVCs. This class
+ * compares each later observation with that snapshot, and finds three kinds of loss:
+ *
+ * <ul>
+ *   <li>The storage of all replicas of a record is gone.
+ *   <li>The cluster served clients while a record had no current, running copy, so the record may
+ *       have been overwritten.
+ *   <li>Servers were killed before they had flushed recent writes.
+ * </ul>
  */
 public final class DataLossDetector {
   private DataLossDetector() {}
@@ -140,7 +149,8 @@ public final class DataLossDetector {
   }
 
   /**
-   * Returns the loss to report. One that the user accepted ends when the cluster is stable.
+   * Returns the loss to report in the status. A loss that the user has accepted is reported only
+   * until the cluster is stable.
    *
    * @param context has the stored state, whose stable snapshot precedes this observation
    * @param updated the state after this observation
@@ -166,7 +176,10 @@ public final class DataLossDetector {
         .filter(loss -> !updated.lostNodes().isEmpty() || !isAccepted(context, loss));
   }
 
-  /** The loss is then detected again from the same snapshot, if it has another cause too. */
+  /**
+   * Returns whether a volume that was reported as lost is back under a new PVC. The report is then
+   * dropped. If the loss also has another cause, it is detected again from the same snapshot.
+   */
   private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
     Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
     if (loss.kind() != PossibleDataLoss.Kind.STORAGE_LOST
@@ -184,8 +197,12 @@ public final class DataLossDetector {
   }
 
   /**
-   * A loss of recent writes must not replace the report of a larger one. Overwritten records do
-   * replace the report of an earlier incident, because backup retention needs their time.
+   * Returns whether the loss in the status already covers the loss that was just found, so that the
+   * status stays as it is.
+   *
+   * <p>The status has room for one loss. A loss of recent writes never replaces a more serious
+   * loss. Overwritten records do replace the loss of an earlier incident, because backup retention
+   * needs to know when they were overwritten.
    */
   private static boolean includes(PossibleDataLoss known, PossibleDataLoss found) {
     boolean isSameIncident = known.time().equals(found.time());
@@ -231,7 +248,8 @@ public final class DataLossDetector {
             .operatorState()
             .possibleDataLoss()
             .map(PossibleDataLoss::time)
-            // After the clock was set back, a new time in each reconcile would be a write loop.
+            // Keep the reported time during one incident. Also keep it if the clock was set back,
+            // or each reconcile would write a new time to the status.
             .filter(
                 known -> stable.since().isBefore(known) || !stable.since().isBefore(context.now()))
             .orElse(context.now());
@@ -293,8 +311,8 @@ public final class DataLossDetector {
 
   /** Returns the holders whose stored records a serving cluster lacks, or may have lacked. */
   private static List<String> missedBy(FormedCluster cluster, RecordHolders holders, int replicas) {
-    // Restarted servers do not report in which order they came back. Unless their minimum prevented
-    // it, the first one may have served alone before the operator could see that.
+    // Restarted servers do not report in which order they came back. Unless min-cluster-size
+    // prevented it, the first server may have served alone before the operator could see that.
     boolean wasUnguarded =
         cluster.nodes().values().stream()
             .anyMatch(node -> node.minClusterSize().orElse(1) <= holders.pods().size() - replicas);
@@ -308,7 +326,11 @@ public final class DataLossDetector {
         .toList();
   }
 
-  /** A server acknowledges a write before it flushes it, and flushes on SIGTERM (server 8.1.2). */
+  /**
+   * Finds the namespaces that may have lost recent writes because servers were killed. A server
+   * acknowledges a write before it flushes the write to disk. It flushes on SIGTERM, so a normal
+   * pod deletion loses nothing (server 8.1.2).
+   */
   private static Optional<PossibleDataLoss> unflushedWrites(RecordHolders holders, Instant time) {
     SafetyContext context = holders.context();
     StableClusterSnapshot snapshot = holders.snapshot();
@@ -337,7 +359,10 @@ public final class DataLossDetector {
         new PossibleDataLoss(namespaces, killed, time, PossibleDataLoss.Kind.RECENT_WRITES));
   }
 
-  /** A server may have stopped under the applied spec and started under the desired one. */
+  /**
+   * Returns whether the namespace keeps its data in a restart, under both specs. A server may have
+   * stopped under the applied spec and started under the desired one.
+   */
   private static boolean isPersistent(ClusterResource resource, String namespace) {
     ClusterSpec before = resource.appliedSpec().orElse(resource.spec());
     return Stream.of(

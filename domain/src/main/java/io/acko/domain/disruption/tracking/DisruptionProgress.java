@@ -18,7 +18,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Derives the progress of a recorded disruption from the observed state, not from stored intent.
+ * Determines whether the disruptions in the journal have really started.
+ *
+ * <p>Before the operator stops a pod, it records that intent in the journal, a list in the status.
+ * The request can then fail or be delayed, so progress is read from the observed pods and
+ * StatefulSets.
+ *
+ * <p>A cancelled disruption stays in the journal until it is fenced. A fence is a write that
+ * changes the target's resourceVersion, so that the API server rejects a delayed request.
  */
 public final class DisruptionProgress {
   private DisruptionProgress() {}
@@ -47,8 +54,10 @@ public final class DisruptionProgress {
   }
 
   /**
-   * Splits a batch that has started in part, so that the rest is fenced. So is an entry that no
-   * longer looks started: either observation may have come from a lagging API server.
+   * Returns the entry with its observed stage. If only some pods of a batch have stopped, the entry
+   * is split, so that the other pods can be fenced. An entry that had started but no longer looks
+   * started is cancelled and also fenced, because either observation may have come from a lagging
+   * API server.
    */
   private static Stream<Disruption> update(Disruption entry, ObservedCluster observed) {
     Disruption unstarted =

@@ -17,7 +17,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Updates the {@link DisruptionState} from each observation of the cluster. */
+/**
+ * Updates the {@link DisruptionState} from each observation of the cluster. That state is the
+ * history that the safety checks need, such as when the cluster was last stable and which nodes
+ * have left since.
+ */
 public final class DisruptionStateTracker {
   private DisruptionStateTracker() {}
 

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows the stored records while the cluster is not stable.
+ * Tracks which pods hold the stored records (the {@link RecordHolders}) while the cluster is not
+ * stable.
  *
  * <p>When a pod stays away, the other nodes copy its records. Once they have finished, the cluster
  * has recovered: it is not stable, because a pod is missing, but it survives the next failure.
@@ -21,7 +22,10 @@ import java.util.Optional;
 final class RecoveryTracker {
   private RecoveryTracker() {}
 
-  /** Records a recovery, or else the pods that have joined. */
+  /**
+   * If the cluster has recovered, records its members as the new holders. Otherwise adds the pods
+   * that have joined to the known holders.
+   */
   static DisruptionState track(DisruptionState state, SafetyContext context) {
     if (context.observed().objects(ObjectKind.PERSISTENT_VOLUME_CLAIM).findAny().isEmpty()) {
       return state;
@@ -54,8 +58,8 @@ final class RecoveryTracker {
   }
 
   /**
-   * Clients can use a cluster that has never been observed stable, for example because one pod
-   * stays Pending.
+   * Returns whether to record the first holders of a cluster that has no history. Clients can use a
+   * cluster that has never been observed stable, for example because one pod stays Pending.
    */
   private static boolean startsHistory(FormedCluster cluster, SafetyContext context) {
     return NamespaceFacts.recordCounts(context).values().stream().anyMatch(count -> count > 0)
@@ -64,9 +68,10 @@ final class RecoveryTracker {
   }
 
   /**
-   * A pod holds records from the time at which it joins, because the other nodes drop each
-   * partition that has moved to it. A node that ran alone stays the only holder until the
-   * migrations have ended, because the cluster cannot do without that node before then.
+   * Returns the pods to add to the holders. A pod holds records from the time at which it joins,
+   * because the other nodes drop each partition that has moved to it. A node that ran alone stays
+   * the only holder until the migrations have ended, because the cluster cannot do without that
+   * node before then.
    */
   private static List<String> joined(List<FormedCluster> clusters, List<String> holders) {
     if (holders.size() == 1) {
@@ -80,7 +85,10 @@ final class RecoveryTracker {
         .toList();
   }
 
-  /** Migrations also end in a cluster that lacks records, because it does not know of them. */
+  /**
+   * Returns whether the cluster has every record that still exists. Finished migrations do not
+   * prove that, because the nodes do not know of records that are only on absent pods.
+   */
   private static boolean hasRecovered(FormedCluster cluster, RecordHolders holders) {
     if (cluster.key().equals(holders.snapshot().clusterKey())) {
       return false;

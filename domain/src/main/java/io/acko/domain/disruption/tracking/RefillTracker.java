@@ -20,11 +20,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Follows a refill from the deletion of its pod until it is completed or abandoned (ADR 0073). */
+/**
+ * Tracks a refill, in which a pod restarts with empty storage and the other Aerospike nodes copy
+ * the records back to it (ADR 0073).
+ *
+ * <p>Tracking begins when the old pod is deleted. An init container of the new pod empties the
+ * storage only after the operator has authorized it. If another node fails before that, the refill
+ * is abandoned and the pod keeps its data, which may now be the last copy.
+ */
 public final class RefillTracker {
   /**
-   * A restart with refill is recorded again if it has not started by then, so that its age shows
-   * how long the cluster may have been unobserved.
+   * If a recorded restart with refill has not started within this time, the operator records it
+   * again. The age of the journal entry then shows how long the cluster may have been unobserved.
    */
   public static final Duration MAX_RECORD_AGE = Duration.ofMinutes(1);
 
@@ -133,7 +140,8 @@ public final class RefillTracker {
 
   private static Refill advance(Refill stored, DisruptionState state, SafetyContext context) {
     Optional<ObservedPod> pod = context.pod(stored.pod());
-    // The init container decides, and may have done so before the authorization was withdrawn.
+    // The init container may have emptied the storage just before the operator withdrew the
+    // authorization, so its report overrides the stored stage.
     if ((stored.isUndecided() || stored.stage() == Refill.Stage.ABANDONED)
         && pod.filter(one -> stored.isFor(one.uid()))
             .flatMap(ObservedPod::refill)
@@ -178,7 +186,10 @@ public final class RefillTracker {
     return pod.refill().get().report().map(why -> why.isBlank() ? "the pod has started" : why);
   }
 
-  /** A node that does not respond is no obstacle. It only delays the authorization. */
+  /**
+   * Returns why the refill must be abandoned, if it must. A node that does not respond is no such
+   * reason, and only delays the authorization.
+   */
   private static Optional<String> blocker(Refill refill, SafetyContext context) {
     if (!context.spec().requestsRefill()) {
       return Optional.of("the spec no longer requests it");
@@ -186,7 +197,8 @@ public final class RefillTracker {
     if (context.now().isBefore(refill.startTime())) {
       return Optional.of("the operator's clock was set back");
     }
-    // A query that has timed out makes the other uptimes too old.
+    // Uptimes are compared only if every node has responded. After a query has timed out, the other
+    // responses are too old for that.
     boolean timely =
         refill.peers().keySet().stream().allMatch(name -> context.node(name).known().isPresent());
     Duration elapsed = Duration.between(refill.startTime(), context.now()).minus(UPTIME_TOLERANCE);

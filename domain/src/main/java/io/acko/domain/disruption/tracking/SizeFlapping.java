@@ -37,7 +37,10 @@ public final class SizeFlapping {
                     .isEmpty());
   }
 
-  /** Only a new generation counts, or a spec that is not applied would cause a write each time. */
+  /**
+   * Returns whether a new generation raises the size. Each generation counts once. Otherwise a spec
+   * that cannot be applied would write a new time to the status in every reconcile.
+   */
   private static boolean isRaised(ClusterResource resource) {
     return resource.generation() != resource.status().observedGeneration()
         && resource
