@@ -44,7 +44,8 @@ public record BreakerClosedState(
   @Override
   public CircuitBreakerDecision permit(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
-    // A later time comes from a wrong clock or from a setting that has since been shortened.
+    // A next attempt beyond the longest backoff comes from a wrong clock, or from a setting that
+    // has since been shortened. The breaker does not wait for it.
     Instant latest = at.plus(config.backoff().cap());
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
       return new CircuitBreakerDecision.Proceed(

@@ -5,7 +5,8 @@ import io.acko.domain.failure.Failure;
 import java.time.Instant;
 
 /**
- * The state in which a trial reconcile is running.
+ * The state in which a breaker that was open allows a trial reconcile, to find out whether the
+ * cause of the failure is gone. Success closes the breaker, and a failure opens it again.
  *
  * @param opened the open state that the trial ends or extends
  */

@@ -6,7 +6,9 @@ import io.acko.domain.failure.FailureReason;
 import java.time.Instant;
 
 /**
- * The state in which retries are suspended until the next trial, an input change or a forced retry.
+ * The state in which the operator does not try to apply the spec, after a permanent failure or too
+ * many transient ones. It lasts until a trial reconcile is due, the input (mainly the spec)
+ * changes, or the user forces a retry.
  *
  * @param cause the kind of the last failure, which decides the delay of the trial
  * @param reason the reason of the last failure

@@ -31,7 +31,8 @@ public record ReconcileInputHash(String text) {
   }
 
   /**
-   * Returns the value that marks an open breaker as waiting for its first attempt with this input.
+   * Returns a variant of this hash that marks a scheduled reset. After an operator upgrade, an open
+   * breaker stores it while it waits for its first attempt with the new version.
    */
   public ReconcileInputHash scheduled() {
     return new ReconcileInputHash(JsonDigest.of(text + "\nscheduled"));

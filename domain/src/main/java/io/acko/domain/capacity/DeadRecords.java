@@ -11,11 +11,11 @@ import io.acko.domain.status.NamespaceStatus;
  * index from disk (a cold start) can load such dead records again, and needs room for them. The
  * server does not report their amount, so the real figure can differ from both estimates.
  *
- * @param likelyBytes the amount that was seen to go. It is compared with the limits that stop
- *     writes, because more room cures an underestimate
- * @param cautiousBytes at least as much, and after a large truncation all the room that could hold
- *     such records. It is compared with the eviction thresholds, because an eviction cannot be
- *     undone
+ * @param likelyBytes the amount that was observed to be removed. It is compared with the limits
+ *     that stop writes, where an underestimate can be fixed by adding room
+ * @param cautiousBytes at least {@code likelyBytes}; after a large truncation, all the space that
+ *     could hold dead records. It is compared with the eviction thresholds, because a record
+ *     eviction cannot be undone
  */
 public record DeadRecords(double likelyBytes, double cautiousBytes) {
   static final DeadRecords NONE = new DeadRecords(0, 0);

@@ -13,7 +13,8 @@ import java.util.TreeMap;
  * @param indexBytes the primary, set and secondary indexes
  * @param sets the part of each set
  * @param evictable false only if it is known that no record has a TTL
- * @param evictionCutoff the expiration time up to which records were evicted, while it is ahead
+ * @param evictionCutoff the last record eviction removed the records that expire before this time;
+ *     empty once the time has passed
  */
 public record Load(
     double records,

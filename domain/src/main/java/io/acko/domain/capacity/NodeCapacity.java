@@ -16,9 +16,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * One node of a {@link Layout}.
+ * The storage and memory of one Aerospike node, as an input of a capacity forecast. A {@link
+ * Layout} has one for each pod.
  *
- * @param id its node ID, which decides whether it has a partner (ADR 0091)
+ * @param id its Aerospike node ID, which affects its share of the records (ADR 0091)
  * @param start whether and how its server starts in the change
  */
 public record NodeCapacity(
@@ -28,7 +29,10 @@ public record NodeCapacity(
     NodeMemory memory,
     Start start) {
 
-  /** A server that starts loads what its storage holds. */
+  /**
+   * Whether the server starts during the change. That matters because a starting server loads all
+   * records from its storage.
+   */
   public enum Start {
     /** The server keeps running. */
     NONE,

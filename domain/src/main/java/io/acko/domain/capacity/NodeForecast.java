@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Compares the records of one node with its limits, as the server does (8.1.2, nsup.c). */
+/**
+ * Predicts how close one Aerospike node comes to each of its limits, given its share of the
+ * records. The comparisons are those that the server makes (8.1.2, nsup.c).
+ */
 final class NodeForecast {
   private static final int FULL = 100;
 
@@ -65,7 +68,11 @@ final class NodeForecast {
     return usages;
   }
 
-  /** A node that starts finds removed records in its own blocks. The others use new blocks. */
+  /**
+   * Returns what the node would store for a namespace, including deleted records that come back. A
+   * starting node finds those records in blocks that it already occupies. A running node receives
+   * them by migration and needs new blocks.
+   */
   private Held held(String name, NodeStorage storage, Load share, double dead, Load cautiousLoad) {
     Load load = share.plusBytes(dead);
     NamespaceLimits limits = storage.limits();

@@ -8,7 +8,8 @@ import java.math.BigDecimal;
 /**
  * The memory of one node, which its namespaces share.
  *
- * @param systemBytes what the server takes for the whole: its host or, if tracked, its cgroup
+ * @param systemBytes the total memory that the server sees: that of its host, or of its cgroup if
+ *     it tracks the cgroup
  * @param otherBytes the part of that which is used, but not by records and indexes
  * @param podLimitBytes the limit of the server container; 0 for none
  */
@@ -16,7 +17,9 @@ public record NodeMemory(double systemBytes, double otherBytes, double podLimitB
   private static final double IDLE_BYTES =
       (double) PodSettings.IDLE_SERVER_MEBIBYTES * Usage.MEBIBYTE;
 
-  /** The system memory is derived from a rounded percentage. */
+  /**
+   * A tolerance for comparisons with the system memory, which is derived from a rounded percentage.
+   */
   private static final double ROUNDING = 1.1;
 
   /** Returns the memory limit of the server container in bytes; 0 for none. */
@@ -36,7 +39,11 @@ public record NodeMemory(double systemBytes, double otherBytes, double podLimitB
         tracksCgroup ? systemBytes * bytes / podLimitBytes : systemBytes, otherBytes, bytes);
   }
 
-  /** The preflight shows whether an empty server runs with less than the usual amount. */
+  /**
+   * Returns the memory that an empty server needs. It is taken as 0 if the pod's limit is below the
+   * usual amount, because the preflight (a trial start in a separate pod) tests whether the server
+   * can run with that limit.
+   */
   double idleBytes() {
     return podLimitBytes > IDLE_BYTES ? IDLE_BYTES : 0;
   }

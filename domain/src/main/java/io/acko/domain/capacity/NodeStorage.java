@@ -1,11 +1,13 @@
 package io.acko.domain.capacity;
 
 /**
- * The storage of one namespace on one node.
+ * The storage of one Aerospike namespace on one node, as an input of a capacity forecast: its
+ * limits, what it contains, and the removed records that a restart would bring back.
  *
  * @param blocks what its occupied blocks contain
  * @param dead an estimate of the deleted and truncated records that a cold start loads
- * @param deadWithoutCutoff the same with the evicted records, which the cutoff keeps out
+ * @param deadWithoutCutoff the same estimate plus the evicted records, which a start loads too
+ *     after {@code eviction-reset}
  */
 public record NodeStorage(
     NamespaceLimits limits,
@@ -18,7 +20,10 @@ public record NodeStorage(
     return new NodeStorage(limits, OccupiedBlocks.NONE, DeadRecords.NONE, DeadRecords.NONE);
   }
 
-  /** Smaller or other storage starts empty. */
+  /**
+   * Returns this storage with other limits. It starts empty if it becomes smaller or moves to
+   * another medium.
+   */
   NodeStorage withLimits(NamespaceLimits other) {
     if (other.medium() != limits.medium() || other.totalBytes() < limits.totalBytes()) {
       return empty(other);
@@ -40,7 +45,10 @@ public record NodeStorage(
         + (limits.inMemory() ? blocks.liveBytes() + blocks.closedOverheadBytes(limits) : 0);
   }
 
-  /** Storage that has been written to always has open blocks. */
+  /**
+   * Returns whether this is disk storage that has been written to. Such storage always has some
+   * overhead, because blocks are open for writing.
+   */
   boolean hasRecordsOnDisk() {
     return limits.medium() != NamespaceLimits.Medium.MEMORY && blocks.overheadBytes() > 0;
   }

@@ -3,11 +3,12 @@ package io.acko.domain.capacity;
 import io.acko.domain.observation.CapacitySetting;
 
 /**
- * What the occupied blocks of one namespace on one node contain.
+ * Estimates how much storage the records of one namespace occupy on one node, which is more than
+ * their size.
  *
  * <p>The server appends records to blocks of 8 MiB, and a record never spans two blocks. An update
- * or a delete leaves a gap, and the block is freed only when less than {@code defrag-lwm-pct} of it
- * is live (8.1.2, drv_ssd.c and drv_mem.c).
+ * or a delete leaves a gap. The block is freed only when its current (live) records fill less than
+ * {@code defrag-lwm-pct} of it (8.1.2, drv_ssd.c and drv_mem.c).
  *
  * @param liveBytes {@code data_used_bytes}, which includes the rounding of each record to 16 bytes
  * @param overheadBytes the gaps, the unused ends of blocks, the open blocks and the headers

@@ -12,9 +12,17 @@ import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Searches for the smallest changes that make another one fit. Each has passed the forecast. */
+/**
+ * Finds the advice to give when a change is blocked because the records would not fit.
+ *
+ * <p>It tries more pods, higher limits, larger storage and a restart with empty storage (a refill).
+ * It repeats the forecast for each candidate, and suggests the smallest value with which the
+ * records fit.
+ */
 final class Remedies {
-  /** The advice must still be enough when the user has followed it. */
+  /**
+   * The advice allows for 3% more data, so that it is still enough by the time the user follows it.
+   */
   private static final double RESERVE = 1.03;
 
   private static final int MAX_ENLARGEMENT = 1024;
@@ -59,7 +67,12 @@ final class Remedies {
     return breach.limit() == Limit.EVICTION_CUTOFF;
   }
 
-  /** Without the cutoff a start loads the evicted records again, so they may need room first. */
+  /**
+   * Returns the remedies for an eviction cutoff. After a record eviction, a starting server drops
+   * all records that expire before that cutoff time. The user can wait until then, or reset the
+   * cutoff. After a reset, a start loads the evicted records again, so more room may be needed
+   * first.
+   */
   private List<String> endCutoff(String namespace) {
     String command = new AdminCommand.EvictionReset(namespace).command().text();
     String reset = "run asinfo -v " + ShellWord.quoted(command) + " in one pod";
@@ -250,7 +263,10 @@ final class Remedies {
     return layout.withEach(node -> node.starts() ? edit.apply(node) : node);
   }
 
-  /** Larger storage and more memory need a rolling restart, which must fit without them. */
+  /**
+   * Returns whether a rolling restart is possible with the present room. Larger storage and more
+   * memory take effect only through a restart, so they are no remedy otherwise.
+   */
   private boolean canRestart() {
     if (assessment.change() == Assessment.Change.START
         || assessment.change() == Assessment.Change.LIMITS) {
@@ -269,7 +285,10 @@ final class Remedies {
     return assessment.change() == Assessment.Change.LIMITS ? remedy : inOwnChange(remedy);
   }
 
-  /** A new factor or limit holds back the whole spec, so it would hold back its remedy too. */
+  /**
+   * Adds the advice to revert the edit first, where that is needed. A replication factor or limit
+   * that does not fit blocks the whole spec, including a remedy that is added to that spec.
+   */
   private String inOwnChange(String remedy) {
     return switch (assessment.change()) {
       case REPLICAS, LIMITS -> REVERT + remedy + ", then repeat the edit";
@@ -290,7 +309,10 @@ final class Remedies {
         .limits();
   }
 
-  /** Returns the next larger number with two digits, so that a message rarely changes. */
+  /**
+   * Rounds up to the next number with two significant digits, such as 1,234 to 1,300, so that a
+   * message rarely changes.
+   */
   private static long roundedUp(double value) {
     long unit = 1;
     while (value / unit >= 100) {

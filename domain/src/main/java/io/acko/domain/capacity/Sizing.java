@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Derives from the forecast how much storage and memory one node needs. */
+/**
+ * Calculates how much storage and memory one Aerospike node needs. It uses the same {@link
+ * NodeForecast} as the capacity checks of a running cluster.
+ */
 public final class Sizing {
   /** The size of a record, where the spec does not limit the indexes. */
   public static final int ASSUMED_RECORD_BYTES = 1024;
@@ -63,7 +66,11 @@ public final class Sizing {
     return (long) forecast + caches;
   }
 
-  /** The size of a disk says too little about its index to reserve memory for it. */
+  /**
+   * Returns the number of records to reserve index memory for. It is 0 for a namespace on disk
+   * without {@code indexes-memory-budget}, because the size of a disk says too little about the
+   * number of records.
+   */
   private static long mostRecords(NamespaceLimits limits) {
     long budget = limits.get(CapacitySetting.INDEXES_MEMORY_BUDGET);
     if (budget > 0) {

@@ -15,8 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Compares the room that two specs give a namespace. The answer does not depend on the records, so
- * it is also available while no server reports its usage.
+ * Finds the limits that an edit of the spec makes tighter, for example through smaller storage or
+ * more replicas. It compares only the two specs, so it also works while no server reports its
+ * usage.
  */
 public final class TighterLimits {
   /** Both specs get the same machine, so its size does not matter. */

@@ -3,8 +3,11 @@ package io.acko.domain.capacity;
 import java.time.Instant;
 
 /**
- * What one node is expected to use of one limit. Amounts are bytes, except the records of {@link
- * Limit#SET_RECORDS} and the epoch seconds of {@link Limit#EVICTION_CUTOFF}.
+ * One result of a capacity forecast: the expected usage of an Aerospike node, compared with one
+ * {@link Limit}.
+ *
+ * <p>Amounts are in bytes, with two exceptions: {@link Limit#SET_RECORDS} counts records, and
+ * {@link Limit#EVICTION_CUTOFF} is in epoch seconds.
  *
  * @param set the set that has the quota; empty for the other limits
  * @param allowed the amount at which the limit is reached

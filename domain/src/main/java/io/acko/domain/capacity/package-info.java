@@ -1,6 +1,6 @@
 /**
- * Answers "will it fit?" for every change, from the measured load and a layout of nodes. Start at
- * {@link io.acko.domain.capacity.ClusterCapacity}.
+ * Predicts whether the records still fit on the Aerospike nodes after a change, such as a restart,
+ * a scale-down or a lower limit. Start at {@link io.acko.domain.capacity.ClusterCapacity}.
  */
 @NullMarked
 package io.acko.domain.capacity;

@@ -3,7 +3,8 @@ package io.acko.domain.failure;
 import io.acko.domain.api.PublicApi;
 
 /**
- * Whether a failure can resolve without a change of the input.
+ * Whether a failure can go away by itself, or only when the input of the reconcile (mainly the
+ * spec) changes.
  *
  * <p>Repetition never changes the kind: ten timeouts are still transient.
  */

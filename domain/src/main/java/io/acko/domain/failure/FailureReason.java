@@ -46,8 +46,9 @@ public enum FailureReason implements ApiEnum {
   INVALID_NAME("InvalidName", FailureKind.PERMANENT),
   NAMESPACE_NOT_FOUND("NamespaceNotFound", FailureKind.TRANSIENT),
   /**
-   * Only {@code spec.existingRecords} lets a restore write to a namespace that is in use. If that
-   * namespace becomes empty later, the user does not expect the refused restore to fill it.
+   * A restore found records in its namespace, and {@code spec.existingRecords} does not allow that.
+   * The failure is permanent, because the user would not expect a refused restore to start when the
+   * namespace becomes empty later.
    */
   NAMESPACE_NOT_EMPTY("NamespaceNotEmpty", FailureKind.PERMANENT),
   NAMESPACE_TOO_SMALL("NamespaceTooSmall", FailureKind.TRANSIENT),

@@ -109,8 +109,9 @@ public final class RejectionRules {
   }
 
   /**
-   * Two failed preconditions are reported as invalid objects: another UID as a change of an
-   * immutable field, and a failed test of a JSON Patch without any detail.
+   * Recognizes two failed preconditions that the API server reports as an invalid object. A UID
+   * that does not match is reported as a change of an immutable field. A failed test of a JSON
+   * Patch is reported without any detail.
    */
   private static boolean isFailedPrecondition(ApiAnswer answer) {
     return isInvalid(answer)

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * @param id in kebab case, never changed
  * @param path the fields that the rule checks, with {@code *} for an index or a name
  * @param message what is wrong, with {@code {}} for each argument
- * @param fix what to write instead; takes the arguments that the message leaves over
+ * @param fix what to write instead; its placeholders take the arguments that follow those of the
+ *     message
  */
 public record RuleDescriptor(
     String id, Severity severity, String path, String message, String fix) {

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Compares a validation error with the fields that the operator sent.
+ * Decides whether a validation error of the API server was caused by the fields that the operator
+ * sent. Only then is the failure permanent.
  *
  * <p>The API server validates an object after LimitRanges, webhooks and admission policies have
  * changed it, and its answer does not say who set a field. If the answer names a field or a value
@@ -101,7 +102,8 @@ record SentFields(JsonObject body) {
   }
 
   /**
-   * A request can be above a limit that the operator did not send, such as a LimitRange's default.
+   * If the error compares a resource request with a limit, returns whether the operator sent that
+   * limit. The limit may instead be the default of a LimitRange.
    */
   private static boolean hasLimit(JsonValue resources, ApiAnswer.Cause cause) {
     Matcher limit = COMPARED_LIMIT.matcher(cause.message());

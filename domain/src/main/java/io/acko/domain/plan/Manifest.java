@@ -14,10 +14,11 @@ import io.acko.domain.spec.Uid;
 import java.util.Map;
 
 /**
- * The desired state of an object: exactly the fields that the operator owns.
+ * The desired state of a Kubernetes object: exactly the fields that the operator owns.
  *
- * <p>It is annotated with its own hash. This detects a field that was removed from the manifest,
- * although the stored object still matches all remaining fields.
+ * <p>A manifest carries its own hash in an annotation. When a field is removed from the manifest,
+ * the stored object still matches all remaining fields. The changed hash then shows that the object
+ * must be written again.
  */
 @Provisional(only = {"ref", "body"})
 public record Manifest(ObjectRef ref, JsonObject body) {

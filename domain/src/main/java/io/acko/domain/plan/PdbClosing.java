@@ -5,8 +5,10 @@ import io.acko.domain.failure.FailureReason;
 import java.util.Optional;
 
 /**
- * What a reconcile has learned about whether the operator may close the PDB, so that it blocks
- * evictions. Some platforms have an admission policy against such PDBs.
+ * Whether the API server accepts a closed PDB, which is a PDB that allows no pod evictions.
+ *
+ * <p>The operator closes the PDB while an eviction would be unsafe. Some platforms have an
+ * admission policy against such PDBs. A reconcile finds that out from a write or from a dry run.
  */
 public sealed interface PdbClosing {
 

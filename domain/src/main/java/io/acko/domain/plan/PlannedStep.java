@@ -3,7 +3,8 @@ package io.acko.domain.plan;
 import java.util.List;
 
 /**
- * A step with its place in a plan.
+ * One step of a {@link ReconcilePlan}, with the steps that it depends on and the role that decides
+ * how its failure is handled.
  *
  * @param dependencies the earlier steps that must succeed before this one runs
  */

@@ -61,14 +61,18 @@ public record ReconcileDecision(
         result);
   }
 
-  /** Returns whether the new state must not be derived from a stale cache. */
+  /**
+   * Returns whether the new state records something that cannot be undone, and so must not be
+   * derived from a stale cache.
+   */
   public boolean hasIrreversibleState() {
     return cancelsRefill() || abandonsRefill() || reportsNewDataLoss();
   }
 
   /**
-   * Returns whether a refill is abandoned, so that deleted records return. A cache from a lagging
-   * API server or a delayed answer of a node can suggest that wrongly.
+   * Returns whether this reconcile gives up a refill (a restart with emptied storage). The pod then
+   * keeps its storage, and deleted records return. A stale cache or a delayed response of a node
+   * can lead to that decision wrongly.
    */
   public boolean abandonsRefill() {
     return !isAbandoned(observed.storedState()) && isAbandoned(stateAlways);
@@ -82,7 +86,10 @@ public record ReconcileDecision(
         .isPresent();
   }
 
-  /** The report stays for a day, and a stale cache shows pods that were replaced long ago. */
+  /**
+   * Returns whether this reconcile reports a new possible data loss. The report stays for a day, so
+   * it must not come from a stale cache that shows pods which were replaced long ago.
+   */
   private boolean reportsNewDataLoss() {
     Optional<PossibleDataLoss> stored = observed.storedState().possibleDataLoss();
     return stateAlways
@@ -92,8 +99,9 @@ public record ReconcileDecision(
   }
 
   /**
-   * If the pod was deleted already, by a request whose response was lost, it keeps its deleted
-   * records.
+   * Returns whether this reconcile cancels a restart with refill. A request whose response was lost
+   * may already have deleted the pod. Its replacement would then keep its storage, and deleted
+   * records would return.
    */
   private boolean cancelsRefill() {
     return observed.storedState().journal().active().stream()

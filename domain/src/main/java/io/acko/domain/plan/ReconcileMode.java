@@ -8,8 +8,8 @@ import java.util.List;
 public sealed interface ReconcileMode {
 
   /**
-   * The resource is being deleted. Only the deletion steps run, or the protective ones while
-   * deletion protection keeps it running.
+   * The resource is being deleted, so only the deletion steps run. If deletion protection keeps the
+   * cluster running, only the steps that protect it run.
    */
   record Deleting(List<WaitReason> waits) implements ReconcileMode {
     public Deleting {

@@ -6,7 +6,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The backoff of one object, whether a cluster's child, its status or a backup. It is kept in
+ * When a write may be attempted again. It is used for an object that a cluster owns, for a
+ * cluster's status, and for a backup.
+ *
+ * <p>The delay grows with each attempt, according to a {@link RetrySchedule}. It is kept only in
  * memory, and ends if the clock is set back.
  *
  * @param attempts the number of consecutive attempts
@@ -17,7 +20,10 @@ import java.util.List;
 public record Retry(int attempts, Instant since, Instant until, Instant throttledUntil) {
   public static final Retry NONE = new Retry(0, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
 
-  /** Even an immediate retry gives the caches this long, unless a watch event comes first. */
+  /**
+   * The shortest timer. Even an immediate retry waits this long for the caches to catch up, unless
+   * a watch event comes first.
+   */
   private static final Duration MIN_TIMER = Duration.ofMillis(250);
 
   /**

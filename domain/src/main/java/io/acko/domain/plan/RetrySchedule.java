@@ -4,15 +4,24 @@ import io.acko.domain.breaker.Backoff;
 import java.time.Duration;
 
 /**
- * Every backoff other than that of the circuit breaker, which covers the failed writes that apply
- * the spec. Each delay doubles from its first value up to its cap.
+ * The delays between retries, for each situation that the circuit breaker does not handle. The
+ * breaker has its own backoff, for failed writes that apply the spec.
+ *
+ * <p>A schedule may allow some immediate retries. After those, the delay doubles from its first
+ * value up to its cap.
  */
 public enum RetrySchedule {
   /** A write conflicted or had no effect, as with a stale cache. */
   CONFLICT(2, Duration.ofSeconds(1), Duration.ofMinutes(1)),
-  /** Added to a repeated {@code Retry-After}, so that other writes can run in between. */
+  /**
+   * The API server has repeatedly answered with {@code Retry-After}. This delay is added, so that
+   * other writes can run in between.
+   */
   THROTTLED(1, Duration.ofSeconds(1), Duration.ofSeconds(16)),
-  /** A write failed that must not wait for the breaker: for protection, a deletion or a backup. */
+  /**
+   * A write has failed that must not wait for the breaker, because it protects the running cluster
+   * or belongs to a deletion or a backup.
+   */
   URGENT(0, Duration.ofSeconds(1), Duration.ofMinutes(1)),
   /**
    * The status, which holds the breaker, could not be written. A shorter maximum backoff of the

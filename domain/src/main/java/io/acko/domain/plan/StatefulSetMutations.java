@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Distinguishes the changes that mutating admission makes to a StatefulSet's templates, which are
- * kept, from manual changes, which are reverted (ADR 0067).
+ * Decides whether to apply a StatefulSet again when its templates differ from what the operator
+ * wrote (ADR 0067).
  *
- * <p>If the templates differ from a manifest that was already applied, it is applied again with the
- * observed generation in an annotation. Reverting a manual change increments the generation. So if
- * the annotation equals the generation, admission has made the same changes again.
+ * <p>A manual change must be reverted. A change by a mutating webhook must be accepted, because the
+ * webhook would repeat it after every write.
+ *
+ * <p>To find out which it is, the operator applies the manifest once more, and records the observed
+ * generation in an annotation. Reverting a manual change increments the generation. If the
+ * generation still equals the annotation, a webhook has made the same change again, and the
+ * operator stops writing.
  */
 public final class StatefulSetMutations {
 
@@ -61,7 +65,10 @@ public final class StatefulSetMutations {
         .equals(withAnnotations(other, annotations(other.body()).without(MARKER)));
   }
 
-  /** A safe rollout depends on the replica count, the update strategy and the pods' two hashes. */
+  /**
+   * Returns the fields that must match even if a webhook changes the templates. A safe rollout
+   * depends on the replica count, the update strategy and the pods' two hashes.
+   */
   private static JsonObject requiredFields(JsonObject set) {
     JsonObject spec = set.map("spec");
     JsonObject all = annotations(spec.map("template"));

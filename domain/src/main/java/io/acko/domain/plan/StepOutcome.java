@@ -36,7 +36,10 @@ public sealed interface StepOutcome {
     return this instanceof Done || this instanceof Unchanged;
   }
 
-  /** Returns the delay of a 429 response with {@code Retry-After}, which is a wait. */
+  /**
+   * Returns the {@code Retry-After} delay of a 429 response. Such a response counts as a wait, not
+   * as a failure.
+   */
   default Optional<Duration> retryAfter() {
     return this instanceof Failed(Failure failure)
         ? failure.retryAfter().map(delay -> Collections.min(List.of(delay, MAX_RETRY_AFTER)))

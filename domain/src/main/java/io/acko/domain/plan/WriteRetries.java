@@ -11,16 +11,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The retry table of one cluster: the backoff of each object that it writes.
+ * The writes of one cluster that are waiting for a retry, kept in memory between reconciles.
+ *
+ * <p>The circuit breaker counts failures for the cluster as a whole. This table adds a backoff for
+ * each write ({@link WriteRetry}), and also covers cases that the breaker does not count, such as
+ * conflicts and failed status writes.
  *
  * @param input the input that the writes were planned for
- * @param status the backoff of the status, which stands for the whole reconcile
+ * @param status the backoff after a failed status write, which can delay the whole reconcile
  */
 public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry status) {
   public static final WriteRetries NONE =
       new WriteRetries(ReconcileInputHash.NONE, List.of(), Retry.NONE);
 
-  /** A shorter backoff of the status only sets a timer, and a watch event may come earlier. */
+  /**
+   * If the backoff of the status is longer than this, the spec is not applied until it ends. A
+   * shorter backoff only sets a timer, and a watch event may start a reconcile earlier.
+   */
   private static final Duration LONG_BACKOFF = Duration.ofMinutes(1);
 
   public WriteRetries {
@@ -28,8 +35,8 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
   }
 
   /**
-   * Returns the retries that still apply. A changed input or a forced retry ends those of all
-   * writes.
+   * Returns the retries that still apply. A changed input, such as a new spec, or a forced retry
+   * clears the backoffs of all writes except the status.
    */
   public WriteRetries applicableTo(ClusterResource resource, ReconcileInputHash current) {
     return input.equals(current) && resource.retryToken().isEmpty()
@@ -45,7 +52,10 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
     return new WriteRetries(input, all, next);
   }
 
-  /** Returns whether only the pods are protected until the backoff of the status has ended. */
+  /**
+   * Returns whether the status write is throttled or has a long backoff. Until that ends, the
+   * operator only protects the running pods.
+   */
   public boolean awaitsStatus() {
     return status.throttledUntil().isAfter(status.since())
         || status.until().isAfter(status.since().plus(LONG_BACKOFF));
@@ -61,7 +71,10 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
             .min(Instant::compareTo));
   }
 
-  /** Adds an attempt that the circuit breaker does not see, so that every failure backs off. */
+  /**
+   * Records an attempt that was made outside the circuit breaker, so that its failure also gets a
+   * backoff.
+   */
   public WriteRetries after(ReconcilePlan.Attempt attempt, Instant now) {
     return withWrites(
         Stream.concat(
@@ -70,7 +83,7 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
             .toList());
   }
 
-  /** Returns whether a protective write failed too recently for such an attempt. */
+  /** Returns whether the step must still wait for the backoff of an earlier attempt. */
   public boolean delays(WriteStep step, Instant now) {
     return all.stream().anyMatch(retry -> retry.appliesTo(step) && retry.backoff().isWaiting(now));
   }

@@ -9,15 +9,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The backoff of one write that did not reach its desired state. It is kept in memory.
+ * Remembers the last attempt of one write, so that the operator does not repeat it in a tight loop.
+ * It is kept in memory.
  *
- * <p>A successful apply has one too. It is dropped when the next plan no longer needs the write.
+ * <p>A write gets an entry when it fails or conflicts. A successful server-side apply gets one too,
+ * because a webhook or another controller may undo it. The entry is dropped when the next plan no
+ * longer needs the write.
  *
  * @param last the last attempt
- * @param backoff its own backoff, over consecutive attempts with this kind of outcome
- * @param breakerBackoff when the breaker's backoff ends, if the breaker has counted the failure. A
- *     write of the spec then waits for this instead of its own backoff. For a write that fails
- *     during that backoff, it is the end of a delay of its own
+ * @param backoff the backoff of this write. Successful and unsuccessful attempts are counted
+ *     separately
+ * @param breakerBackoff present if the circuit breaker has counted the failure. A write that
+ *     applies the spec then waits until this time instead of using {@code backoff}. It is normally
+ *     the end of the breaker's backoff. A write that fails while the breaker is already backing off
+ *     gets a separate end time
  */
 public record WriteRetry(
     ReconcilePlan.Attempt last, Retry backoff, Optional<Instant> breakerBackoff) {
@@ -56,7 +61,10 @@ public record WriteRetry(
     return new WriteRetry(last, backoff, Optional.of(end));
   }
 
-  /** Returns when to reconcile for the next attempt. Protection does not wait for the breaker. */
+  /**
+   * Returns when to reconcile for the next attempt. A write that protects the running cluster does
+   * not wait for the breaker's backoff.
+   */
   public Stream<Instant> dueTimes() {
     return isCounted() && !isProtective()
         ? breakerBackoff.stream()
@@ -73,7 +81,8 @@ public record WriteRetry(
     if (last.outcome().succeeded()
         && before instanceof WriteStep.Apply applied
         && step instanceof WriteStep.Apply again) {
-      // Each write of a StatefulSet has a new version, even if admission undoes it.
+      // The resourceVersion is not compared. Each write of a StatefulSet changes it, even if a
+      // webhook undoes the write.
       return applied.expected().equals(again.expected())
           && StatefulSetMutations.isSameManifest(applied.manifest(), again.manifest());
     }

@@ -218,7 +218,11 @@ public sealed interface WriteStep {
       return new Annotate(pod.ref(), annotation, value, WritePrecondition.of(pod));
     }
 
-    /** Returns whether the only purpose is to bump the resourceVersion as a fence (ADR 0047). */
+    /**
+     * Returns whether this write is a fence. Its only purpose is then to change the
+     * resourceVersion, so that the API server rejects a delayed request of a cancelled disruption
+     * (ADR 0047).
+     */
     public boolean isFence() {
       return annotation.equals(ObjectNames.FENCED_VERSION);
     }
@@ -268,8 +272,9 @@ public sealed interface WriteStep {
     }
 
     /**
-     * Migrations also end at the usual speed. A minimum cluster size is read back in every
-     * reconcile, and a disruption that depends on it waits for that reading.
+     * Two kinds of command may fail without harm. If speeding up migrations fails, they still
+     * finish at the usual speed. If setting {@code min-cluster-size} fails, the next reconcile
+     * reads the old value, and a disruption that needs the new value waits.
      */
     @Override
     public boolean isBestEffort() {

@@ -13,9 +13,9 @@ import java.util.List;
  * same effect therefore get the same checks, whatever their reasons are.
  *
  * @param pods the pods that stop while the others keep running; empty if all stop together
- * @param skipsMigrations whether it does not wait for migrations, because they cannot finish
- *     without it (see {@link StalledMigrations}), or because the volume that it replaces is gone
- *     already
+ * @param skipsMigrations whether the disruption may start during migrations. That is so if they
+ *     cannot finish without the disruption (see {@link StalledMigrations}), or if the pod's volume
+ *     is already gone
  */
 public record Effect(List<String> pods, Stops stops, Returns returns, boolean skipsMigrations) {
   /** No pod stops. */

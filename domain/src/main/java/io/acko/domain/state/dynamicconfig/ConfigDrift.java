@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A setting whose value on a node is unknown or differs from the one before a dynamic change.
+ * A setting that a rollback still has to restore on one Aerospike node.
+ *
+ * <p>Before the operator changes settings on running nodes, it records their previous values. A
+ * setting has drifted if its current value differs from the recorded value or is unknown.
  *
  * @param setting the setting with its previous value
  * @param actual the current value, if known

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The change from the configuration that a pod runs to the desired one. The reconcile, the
- * preflight and {@code acko plan} all decide with it whether the pod restarts.
+ * The difference between the configuration that a pod runs and the desired configuration, and
+ * whether applying it needs a restart. The reconcile, the preflight and {@code acko plan} all use
+ * this class, so they agree on which pods restart.
  *
  * @param avoidsRestart whether the operator applies the whole change to the running node
  */
@@ -37,7 +38,8 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
     for (ServerConfig from : recorded(resource, rack).filter(one -> !one.equals(next)).toList()) {
       String before = from.hash(resource.names());
       String after = next.hash(resource.names());
-      // A pod that was created during the change has the template of one and the file of the other.
+      // A pod that was created during the change can have the old pod template with the new
+      // configuration file, or the reverse.
       List<String> hashes =
           List.of(before, ConfigHash.of(before, after), ConfigHash.of(after, before));
       Map<Boolean, ConfigUpdate> byConsoleLog = new TreeMap<>();
@@ -46,7 +48,7 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
           updates.put(
               pod.name(),
               byConsoleLog.computeIfAbsent(
-                  // ACKO adds neither this annotation nor a console log.
+                  // A pod of the Go operator has no template hash, and no added console log.
                   !pod.revision().templateHash().isEmpty(),
                   added -> of(desired, from.changeTo(next, resource.names(), desired, added))));
         }
@@ -61,7 +63,9 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   /**
-   * Running nodes get a new factor in any case, and a restart with one replica can lose updates.
+   * Returns whether the change only lowers replication factors to 1. That needs no restart even if
+   * dynamic updates are disabled: running nodes always get a new factor directly, and a restart
+   * with one replica can lose updates.
    */
   private static boolean onlyLowersFactorsToOne(ConfigChangeSet change) {
     return !change.changes().isEmpty()
@@ -83,8 +87,9 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   /**
-   * {@code status.aerospikeConfig} is ahead of the applied spec while the cluster is not Completed
-   * after a dynamic change, for example during the migrations for a higher replication factor.
+   * Returns the configurations in the status that a pod may be running. {@code
+   * status.aerospikeConfig} is ahead of the applied spec while the cluster is not Completed after a
+   * dynamic change, for example during the migrations for a higher replication factor.
    */
   private static Stream<ServerConfig> recorded(ClusterResource resource, Rack rack) {
     Optional<ClusterSpec> applied = resource.appliedSpec();

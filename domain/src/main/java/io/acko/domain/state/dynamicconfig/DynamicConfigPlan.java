@@ -30,7 +30,11 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The settings to change on running nodes, either instead of a restart or before one.
+ * The settings that the operator changes on running Aerospike nodes with {@code set-config}.
+ *
+ * <p>If dynamic updates are enabled and cover the whole edit, the pod needs no restart. Otherwise
+ * the plan has only the settings that the restart depends on, such as a higher limit that gives the
+ * other nodes room for the pod's records.
  *
  * @param changeHash a hash that identifies the change
  * @param targets by pod name; only pods with a ready server
@@ -63,7 +67,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
       return Optional.empty();
     }
     Optional<ClusterSpec> applied = observed.resource().appliedSpec();
-    // A cluster that has never formed has no applied spec, so its first one counts as superseded.
+    // A cluster that has never formed has no applied spec. Its pods are compared with the current
+    // spec instead.
     if (applied.isEmpty() && observed.storedState().disruption().lastStable().isEmpty()) {
       return of(observed, observed.spec(), revisions);
     }
@@ -129,9 +134,9 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   }
 
   /**
-   * Returns the joining pods that run a configuration which was replaced before it was fully
-   * applied. It may have stopped the migrations that their restart waits for, so they get the
-   * desired limits.
+   * Returns the joining pods that run an intermediate configuration, which the user edited again
+   * before its rollout had finished. That configuration may have stopped migrations, and the next
+   * restart waits for migrations. These pods therefore get the desired migration settings at once.
    */
   private static List<Target> superseded(
       ObservedCluster observed, ClusterSpec applied, RackStatefulSet set, Rack rack) {
@@ -159,9 +164,9 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   }
 
   /**
-   * A pod that restarted before the last edit runs a configuration that the status does not record,
-   * so the edited limits are compared with what it reports. One that it already has stays in the
-   * plan, which would otherwise be rolled back.
+   * Returns the raised limits to set on a pod whose configuration is not in the status, because the
+   * pod restarted between two edits. The limits are compared with those that its server reports. A
+   * limit that is already set stays in the plan, because the change would otherwise be rolled back.
    */
   private static Optional<Target> higherLimits(
       ObservedCluster observed, ClusterSpec applied, Rack rack, ObservedPod pod) {
@@ -248,7 +253,10 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         .anyMatch(node -> node.migrations().arePending());
   }
 
-  /** A restart waits for migrations, so it cannot apply the change that lets them finish. */
+  /**
+   * Returns whether the change speeds up migrations. It is then set before the restart, because the
+   * restart waits for those migrations.
+   */
   private static boolean speedsUpMigrations(ParameterChange change) {
     return switch (change.path().substring(change.path().lastIndexOf(' ') + 1)) {
       case "migrate-threads" -> number(change.after(), 1) > number(change.before(), 1);
@@ -258,7 +266,10 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
     };
   }
 
-  /** A restart waits for room on the other nodes, so it cannot apply the change that gives it. */
+  /**
+   * Returns whether the change raises a capacity limit. It is then set before the restart, because
+   * the restart may be waiting for that room.
+   */
   private static boolean raisesLimit(ParameterChange change) {
     return addedRoom(
             change.path().substring(change.path().lastIndexOf(' ') + 1),

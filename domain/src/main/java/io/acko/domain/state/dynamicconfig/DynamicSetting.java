@@ -68,7 +68,7 @@ public record DynamicSetting(
     return Optional.of(List.copyOf(settings.values()));
   }
 
-  /** Only the commands for one log sink share a prefix. */
+  /** Merges two commands for the same log sink. No other commands share a prefix. */
   private DynamicSetting followedBy(DynamicSetting next) {
     return new DynamicSetting(context, commandPrefix, name, value + "," + next.value);
   }

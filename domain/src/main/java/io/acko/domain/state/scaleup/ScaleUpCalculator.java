@@ -23,12 +23,18 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Calculates the replica count of each rack. It never scales down.
+ * Calculates how many pods each rack's StatefulSet may have now. It never scales down.
  *
- * <p>A scale-up does not wait for cluster health, because an unhealthy cluster may need the new
- * node. It is limited to eight nodes: Community Edition does not admit a ninth, which still reports
- * itself healthy (server 8.1.2). New racks therefore grow as the replaced ones shrink. It also
- * waits until stale PVCs are deleted or approved for reuse.
+ * <p>A scale-up does not wait for a healthy cluster, because an unhealthy cluster may need the new
+ * node. It has two limits:
+ *
+ * <ul>
+ *   <li>The cluster has at most eight nodes. Community Edition does not admit a ninth, although
+ *       that node reports itself healthy (server 8.1.2). A rack that replaces another may therefore
+ *       grow only as the old rack shrinks.
+ *   <li>No pod is created on a PVC with stale data until the user approves it (see {@link
+ *       StalePvcCheck}).
+ * </ul>
  */
 public final class ScaleUpCalculator {
 

@@ -20,11 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks whether a new pod may use an existing PVC with its name.
+ * Keeps a scale-up from starting a pod on the PVC that an earlier scale-down has left behind.
  *
- * <p>The data of a scaled-down pod is stale. A node that starts with it brings deleted records
- * back, and a record that was deleted and rewritten loses against its older version with a higher
- * generation. The user must delete the PVC or approve its reuse.
+ * <p>The data on that PVC is stale. A node that starts with it brings deleted records back. An old
+ * version of a record can also replace one that was deleted and written again, because the old
+ * version may have the higher generation. The user must therefore delete the PVC or approve its
+ * reuse.
  */
 public final class StalePvcCheck {
   /** The cluster annotation that lists the pods that may reuse existing PVCs. */
@@ -98,9 +99,14 @@ public final class StalePvcCheck {
   }
 
   /**
-   * If the StatefulSet exists and does not retain the pod, it was scaled down. The PVC records that
-   * for the time after its StatefulSet or cluster is deleted. Any other PVC is current if it
-   * belongs to this cluster, or if a new cluster adopts all PVCs of a former one.
+   * Returns whether the PVC of an additional pod has stale data. That is so in three cases:
+   *
+   * <ul>
+   *   <li>The rack's StatefulSet exists, so the earlier pod was scaled down.
+   *   <li>The PVC is marked as stale. That mark outlasts its StatefulSet and its cluster.
+   *   <li>The PVC does not belong to this cluster, which has already run. Only a new cluster may
+   *       adopt the PVCs of a former cluster.
+   * </ul>
    */
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
     boolean owned =

@@ -33,7 +33,9 @@ public record ClusterPvcs(List<Pvc> all) {
     return new ClusterPvcs(all);
   }
 
-  /** Returns the PVCs of a pod that are being deleted. Only that pod still keeps them. */
+  /**
+   * Returns the PVCs of a pod that are being deleted. They disappear as soon as the pod is gone.
+   */
   public List<Pvc> beingDeleted(String pod) {
     return all.stream().filter(pvc -> pvc.pod().equals(pod) && pvc.object().terminating()).toList();
   }

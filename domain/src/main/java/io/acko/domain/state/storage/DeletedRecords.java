@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /**
  * Finds the namespaces in which a planned restart can bring deleted records back. Community Edition
- * deletes only the index entry, and rebuilds the index from its files at every start.
+ * deletes only a record's index entry, and rebuilds the index from its files at every start.
  *
- * <p>The servers' statistics are the only source, so nothing is stored. They start at zero with
- * each server, which has then already loaded the deleted records that its files held.
+ * <p>The servers' counters show whether there were deletes. A restart resets those counters, but it
+ * also brings the earlier deleted records back, so the operator needs no history of its own.
  */
 public final class DeletedRecords {
   /** How to keep deleted records deleted. */
@@ -54,8 +54,9 @@ public final class DeletedRecords {
   }
 
   /**
-   * Returns the namespaces that are to be refilled, are no cache, and have no more pods than
-   * replicas.
+   * Returns the namespaces that have too few pods for a refill, in which a pod restarts empty and
+   * gets its records from the other nodes. A refill needs more pods than replicas. Caches are left
+   * out.
    */
   public static Stream<String> withoutSpareNode(ClusterSpec spec, ObjectNames names) {
     return spec.racks().stream()

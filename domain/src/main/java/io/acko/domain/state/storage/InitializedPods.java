@@ -7,7 +7,13 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
 
-/** The pods that may start without the operator if their volumes show that they were used. */
+/**
+ * Maintains the list of pods whose volumes are already initialized, in the rack's ConfigMap.
+ *
+ * <p>If a volume has an init or wipe method, a starting pod normally waits until the operator has
+ * decided whether to erase that volume. A listed pod skips the wait if its volumes show that they
+ * were used. It can therefore restart while the operator is down.
+ */
 public final class InitializedPods {
 
   private InitializedPods() {}

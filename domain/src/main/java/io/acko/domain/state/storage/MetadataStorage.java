@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * Where the pods of one rack store the system metadata: index definitions and UDFs.
  *
  * @param directory the path in the server container
- * @param mountedFrom the PVC volume that the operator mounts there, unless the user's volumes
- *     already keep the directory or none is suitable
+ * @param mountedFrom the PVC volume that the operator mounts at that path; empty if the user's
+ *     volumes already cover the directory, or if no PVC is suitable
  */
 public record MetadataStorage(
     String directory, Optional<Volume> mountedFrom, StorageLocation location) {
@@ -30,7 +30,10 @@ public record MetadataStorage(
     return of(ServerConfig.of(spec, rack).withoutSeeds(names, spec), spec.storageOf(rack));
   }
 
-  /** Prefers a PVC with records, so that both are kept and restored together. */
+  /**
+   * Chooses the location. It prefers a PVC that also holds records, so that metadata and records
+   * are kept and restored together.
+   */
   public static MetadataStorage of(ConfFile conf, Storage storage) {
     String directory =
         conf.block("service")
@@ -61,7 +64,10 @@ public record MetadataStorage(
         .flatMap(setting -> setting.values().stream());
   }
 
-  /** Returns whether a pod writes its metadata there. One with an older template may not. */
+  /**
+   * Returns whether a pod writes its metadata to this location. A pod with an older template may
+   * not.
+   */
   public boolean isUsedBy(ObservedPod pod) {
     return location.isUsedBy(pod, directory);
   }

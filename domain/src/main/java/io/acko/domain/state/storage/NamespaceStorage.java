@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * How the pods of one rack store a namespace. This is the one definition of whether its records
  * survive a restart; {@link NonPersistentNamespaces} applies it to a whole cluster.
  *
- * @param files the files or devices that the server reads at startup: of a pair, only the shadow
+ * @param files the files or devices that the server reads at startup. If a device has a shadow (a
+ *     persistent copy), only the shadow is listed
  * @param fileSize the size of each file; empty for devices
  * @param startsEmpty whether {@code cold-start-empty} is set. Every start is a cold start
  * @param deletedOnRestart whether {@code deleteLocalStorageOnRestart} deletes one of its PVCs
@@ -50,7 +51,10 @@ public record NamespaceStorage(
     return spec.racks().stream().flatMap(rack -> of(spec, rack, names).stream()).distinct();
   }
 
-  /** Returns the namespaces of a rack that a refill empties; none unless the spec requests one. */
+  /**
+   * Returns the namespaces of a rack that start empty in a refill, and get their records back from
+   * the other nodes. There are none unless the spec requests a refill.
+   */
   public static List<String> refilled(ClusterSpec spec, Rack rack, ObjectNames names) {
     if (!spec.requestsRefill()) {
       return List.of();

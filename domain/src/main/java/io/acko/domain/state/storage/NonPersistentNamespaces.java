@@ -13,8 +13,11 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * Finds the namespaces whose records do not survive a restart without another replica, as {@link
- * NamespaceStorage} defines it. Each cause completes a sentence that starts with the namespace.
+ * Finds the Aerospike namespaces whose records a pod loses when it restarts, for example because
+ * they are only in memory. {@link NamespaceStorage} has the rules.
+ *
+ * <p>Each cause is worded to follow the namespace's name in a message, such as "is not stored on a
+ * PVC".
  */
 public final class NonPersistentNamespaces {
   private NonPersistentNamespaces() {}

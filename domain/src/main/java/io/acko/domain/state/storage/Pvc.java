@@ -69,8 +69,9 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   }
 
   /**
-   * Returns whether it has the data of an earlier PVC. A provisioned volume is named after the UID
-   * of its first PVC. Any other name proves nothing: a local volume is erased and keeps its name.
+   * Returns whether this PVC is bound to the volume of an earlier PVC, and so has its data. A
+   * dynamically provisioned volume is named after the UID of its first PVC, which proves that.
+   * Other names prove nothing, because a local volume keeps its name when it is erased.
    */
   public boolean hasDataOf(Uid earlier, ObservedCluster observed) {
     return !object.uid().equals(earlier)
@@ -112,8 +113,8 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   }
 
   /**
-   * Returns whether a pod has it or will resume on it, and its volume is not known to have the size
-   * that it needs.
+   * Returns whether the volume may be smaller than required. Only PVCs that a pod uses, or will use
+   * after a hibernation, count.
    */
   public boolean isTooSmall(ObservedCluster observed) {
     return isBound()
@@ -134,7 +135,10 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
         : Optional.empty();
   }
 
-  /** Returns whether the spec puts more on it than the ConfigMap or the applied spec does. */
+  /**
+   * Returns whether the spec makes the data files on this PVC larger than they are in the ConfigMap
+   * or in the applied spec.
+   */
   public boolean getsLargerFiles(ObservedCluster observed) {
     List<NamespaceStorage> applied =
         observed
@@ -154,7 +158,9 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   }
 
   /**
-   * A removed rack keeps its volumes. It still gets the configuration, so larger files must fit.
+   * Returns whether the PVC must be larger than this size. A rack that was removed from the spec
+   * normally keeps its volume sizes. Its pods still get the new configuration, however, so larger
+   * data files must fit.
    */
   private boolean needsMoreThan(ObservedCluster observed, String size) {
     return observed.spec().rack(rack).isPresent()
@@ -179,8 +185,9 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   }
 
   /**
-   * Returns whether the volume has the size in the spec, and only its file system has not. The
-   * kubelet gets five minutes to resize a mounted one, or to report that it cannot.
+   * Returns whether the volume has been expanded, but its file system grows only when it is mounted
+   * again. That is assumed if the kubelet has neither resized it nor reported an error within five
+   * minutes.
    */
   public boolean growsAtNextMount(ObservedCluster observed, Instant now) {
     String allocated =

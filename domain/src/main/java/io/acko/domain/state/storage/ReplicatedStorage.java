@@ -7,7 +7,11 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the Aerospike namespaces whose records a minimum cluster size can protect (ADR 0097). */
+/**
+ * Finds the Aerospike namespaces that keep several replicas on PVCs. For these, the operator sets
+ * {@code min-cluster-size}, so that the cluster does not serve clients while all replicas of a
+ * record are on stopped pods (ADR 0097).
+ */
 public final class ReplicatedStorage {
   private ReplicatedStorage() {}
 

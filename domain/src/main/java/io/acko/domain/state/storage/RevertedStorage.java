@@ -19,8 +19,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A namespace whose files the spec makes smaller or fewer than a pod already has them. Validation
- * compares with the applied spec, so it accepts the revert of an unfinished rolling restart.
+ * A namespace that would lose records because the user has reverted an increase of its storage.
+ *
+ * <p>Suppose that an edit enlarges or adds data files, some pods restart with them, and the user
+ * then reverts the edit. Validation accepts the revert, because it compares with the last fully
+ * applied spec. But the next restart of those pods would truncate or drop files that now hold
+ * records.
  *
  * @param problem the field, its values and the fix; completes a sentence about the namespace
  */
@@ -71,7 +75,8 @@ public record RevertedStorage(String namespace, String problem) {
       NamespaceStorage desired) {
     var node = observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known();
     var reported = node.map(all -> all.get(desired.name())).map(ObservedNamespace::storage);
-    // A node that does not respond may run the ConfigMap. If it is down, the revert may be the fix.
+    // A node that does not respond is assumed to use the files in the ConfigMap. If it is down, the
+    // revert may be the fix, and is allowed unless the pod may hold an only replica.
     boolean down = isDown(observed, pod);
     if (reported.isEmpty()
         && (node.isPresent() || (down && !mayHoldOnlyReplica(observed, state, desired.name())))) {
@@ -103,7 +108,10 @@ public record RevertedStorage(String namespace, String problem) {
         || pod.get().containers().problem().isPresent();
   }
 
-  /** A pod that is down may have written to the larger storage before, or its predecessor. */
+  /**
+   * Returns whether a pod that is down may hold the only replica of some records. That pod, or an
+   * earlier pod of its name, may have written them to the larger storage.
+   */
   private static boolean mayHoldOnlyReplica(
       ObservedCluster observed, DisruptionState state, String namespace) {
     return state

@@ -19,9 +19,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Records the storage of a configuration that an edit replaces before it is fully applied. A pod
- * may run it, and no spec describes it any more. The record is an annotation of the rack's
- * ConfigMap, so that the write that replaces the file also adds it.
+ * Remembers the data files of a configuration that was replaced in the middle of its rollout.
+ *
+ * <p>If the user edits the spec again during a rolling restart, some pods run a configuration that
+ * neither the applied spec nor the current spec describes. The operator still needs to know their
+ * data files, to decide whether a restart keeps their records. It stores them in an annotation of
+ * the rack's ConfigMap, in the same write that replaces the configuration file.
  */
 public final class SupersededStorage {
   /** Followed by the hash of the configuration. The value has its namespaces. */
@@ -88,7 +91,10 @@ public final class SupersededStorage {
     return files;
   }
 
-  /** A pod whose server has not started may still copy an earlier file from the kubelet's cache. */
+  /**
+   * Returns whether a pod of the rack may run the configuration with this hash. A pod whose server
+   * has not started may still copy an earlier file from the kubelet's cache.
+   */
   private static boolean mayBeRun(ObservedCluster observed, Rack rack, String hash) {
     return RackTopology.of(observed).forRack(rack.id()).stream()
         .flatMap(set -> set.pods().stream())

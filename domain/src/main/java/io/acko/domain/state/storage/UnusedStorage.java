@@ -18,8 +18,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The storage of a rack, as far as no server has used it. The PVC templates of a StatefulSet are
- * immutable, so a correction replaces the StatefulSet and the PVCs that were never bound.
+ * Decides whether the storage of a rack can still be corrected, because no server has used it.
+ *
+ * <p>With a mistyped StorageClass, for example, the PVCs are never bound and no pod starts. The PVC
+ * templates of a StatefulSet are immutable, so the operator applies the correction by replacing the
+ * StatefulSet and the unbound PVCs.
  */
 public record UnusedStorage(ObservedCluster observed, Rack rack) {
 
@@ -32,8 +35,8 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
   }
 
   /**
-   * Returns whether no pod of the rack can have started. One of its PVCs may be bound while another
-   * is not, if the spec can keep it.
+   * Returns whether no pod of the rack can have started. A pod may have a bound PVC, provided that
+   * another of its PVCs is unbound and the bound PVC is compatible with the spec.
    */
   public boolean coversRack() {
     if (observed.resource().isHibernatedOrResuming()
@@ -76,7 +79,10 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
         .toList();
   }
 
-  /** Velero restores the labels of a PVC, and binds it by a selector once its data is copied. */
+  /**
+   * Returns whether the PVC is unbound only because it is being restored or cloned. Velero restores
+   * the labels of a PVC, and binds it by a selector once its data is copied.
+   */
   private static boolean awaitsData(ObservedObject pvc) {
     return pvc.body().at("spec", "dataSource").isPresent()
         || pvc.body().at("spec", "dataSourceRef").isPresent()
@@ -101,7 +107,11 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
     return desired.isPresent() && canKeep(desired.get(), pvc.body().map("spec"));
   }
 
-  /** A bound PVC can grow, and Kubernetes has given it the default class if the spec has none. */
+  /**
+   * Returns whether a bound PVC is compatible with the template. The size is not compared, because
+   * a PVC can grow. If the template names no class, the default class that Kubernetes has assigned
+   * is accepted.
+   */
   private static boolean canKeep(VolumeSource.PvcTemplate desired, JsonObject spec) {
     return desired.storageClass().stream().allMatch(name -> spec.has("storageClassName", name))
         && desired.mode().equals(spec.text("volumeMode").orElse("Filesystem"))

@@ -14,11 +14,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The ID that a StatefulSet puts on its PVCs and pods if it has volumes to initialize or wipe.
+ * An ID that shows which PVCs the operator may erase with an init or wipe method.
  *
- * <p>PVC templates are immutable, so a StatefulSet has its marker for its whole life or never.
- * Every pod that can use a marked PVC therefore has the init containers that wait for the operator.
- * PVCs of an unmarked StatefulSet, such as one taken over from ACKO, are never erased.
+ * <p>Erasing a volume is safe only if no server can have used it without the operator's knowledge.
+ * A StatefulSet that is created with such volumes therefore puts this marker on its PVCs and pods,
+ * and those pods have init containers that wait for the operator.
+ *
+ * <p>PVC templates are immutable, so the marker cannot be added or removed later. The PVCs of a
+ * StatefulSet without a marker, such as one taken over from the Go operator, are never erased.
  *
  * @param volumes the volumes whose PVCs have the marker
  */

@@ -6,12 +6,13 @@ import io.acko.domain.spec.Uid;
 import java.util.List;
 
 /**
- * The initialization state of a volume, stored in one PVC annotation.
+ * Whether a volume with an init or wipe method has yet to be erased, is being erased, or is in use.
+ * The state is stored in a PVC annotation, so that a restart does not erase the volume again.
  *
  * <p>Each change has a UID and version precondition, so only one of two concurrent writers
- * succeeds. The marker ties the PVC to the pods of the StatefulSet that created it. They wait for
- * the operator unless they are in {@link InitializedPods}, so no other server can have used the
- * volume unrecorded.
+ * succeeds. The {@link VolumeInitMarker} ties the PVC to the pods of the StatefulSet that created
+ * it. Those pods wait for the operator before they start, unless they are listed in {@link
+ * InitializedPods}. The operator therefore knows whether a server may have used the volume.
  */
 public sealed interface VolumeInitState {
   /** Why a volume must be erased. */

@@ -20,7 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Resolves the access addresses and ports that the operator passes to a pod. */
+/**
+ * Resolves the access addresses of a pod: the addresses and ports that its server advertises to
+ * clients. Some come from the Kubernetes node or from the pod's Service, so the operator looks them
+ * up and passes them to the pod.
+ */
 public record AccessAddressResolver(ObservedCluster observed) {
   /** An IP address or host name. It is written to aerospike.conf, so nothing else is accepted. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.:-]{1,253}");
@@ -69,7 +73,10 @@ public record AccessAddressResolver(ObservedCluster observed) {
             Optional.of(nodePort(pod))));
   }
 
-  /** If the nodes cannot be listed, the file is kept as long as it has the same kind of address. */
+  /**
+   * Returns the file with the addresses of the Kubernetes nodes. If the nodes cannot be listed, the
+   * existing file is kept, provided that it has the same kinds of address.
+   */
   private String nodeLines(int rack, List<AccessAddressSource> sources) {
     String header =
         sources.stream()

@@ -14,10 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The revision that a StatefulSet would give a new pod.
+ * The image, configuration and pod spec that a StatefulSet would give a new pod. A pod that differs
+ * from this revision is outdated.
  *
- * <p>The pod spec hash covers {@code spec.image}. Image names alone show no change, because
- * mutating admission may rewrite them in the StatefulSet, in the pod or in both (ADR 0067).
+ * <p>A change of {@code spec.image} is detected through the pod spec hash. Comparing image names is
+ * not enough, because a mutating webhook may rewrite them in the StatefulSet, in the pod or in both
+ * (ADR 0067).
  *
  * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}; empty if it is not known
  * @param revision the StatefulSet's {@code updateRevision}
@@ -150,7 +152,10 @@ public record DesiredRevision(
         : Optional.of(RestartReason.POD_SPEC_CHANGED);
   }
 
-  /** The hash omits the block list, which matters to a pod only until it is scheduled. */
+  /**
+   * Returns whether an unscheduled pod has an outdated list of blocked Kubernetes nodes. The pod
+   * spec hash omits that list, because it affects a pod only until the pod is scheduled.
+   */
   private boolean waitsWithOtherBlockList(ObservedPod pod) {
     return pod.nodeName().isEmpty() && !blockedNodes.equals(pod.revision().blockedNodes());
   }

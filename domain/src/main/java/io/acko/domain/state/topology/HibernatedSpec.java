@@ -23,10 +23,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Keeps a hibernated cluster at the spec with which it stopped, until it has resumed (ADR 0042).
+ * Postpones edits of a hibernated cluster until it has resumed (ADR 0042).
  *
- * <p>That spec is {@code status.appliedSpec}, because hibernation starts only after every rollout.
- * The StatefulSets have a copy, from which a lost status is restored.
+ * <p>Hibernation stops all pods and keeps their PVCs. The cluster resumes with the spec with which
+ * it stopped, apart from the edits that {@link ResumeSpec} allows. That spec is {@code
+ * status.appliedSpec}, because hibernation starts only after every rollout has finished. The
+ * StatefulSets have a copy in an annotation, in case the status is lost.
  */
 public final class HibernatedSpec {
   /** A placeholder for the UIDs of the stopped pods, which matches no new pod. */
@@ -48,7 +50,8 @@ public final class HibernatedSpec {
     JsonObject requested = resource.spec().document();
     JsonObject spec = ResumeSpec.of(stopped.get(), requested);
     ObservedCluster asStopped = observed.withResource(resource.withSpec(spec));
-    // A cure stays once its pod has started, or the next start would fail again.
+    // An edit that has fixed a failing pod stays in effect after the pod has started. Otherwise the
+    // next start would fail again.
     JsonObject accepted = observed.status().lastValidSpec().orElseThrow();
     boolean hasCure = !ResumeSpec.withCures(spec, accepted).equals(spec);
     return hasCure || hasFailingPod(asStopped, now)
@@ -84,7 +87,10 @@ public final class HibernatedSpec {
         : spec.document().with("lifecycle", lifecycle);
   }
 
-  /** Returns the copy for a StatefulSet, from before the first pod stops until the last is back. */
+  /**
+   * Returns the StatefulSet annotation with the copy of the spec. It is present from just before
+   * the first pod stops until the last pod is back.
+   */
   public static JsonObject annotations(ObservedCluster observed, PersistedOperatorState state) {
     Optional<String> copy =
         toCopy(observed, state).map(JsonPrinter::print).filter(text -> text.length() <= MAX_LENGTH);
@@ -101,7 +107,8 @@ public final class HibernatedSpec {
               && observed.pods().stream().noneMatch(ObservedPod::terminating);
       return isBack ? Optional.empty() : observed.status().appliedSpec();
     }
-    // Beside a status without an applied spec, the copy would look like a lost status.
+    // The copy is written only if the status has an applied spec. Otherwise the next reconcile
+    // would conclude that the status was lost.
     boolean isAboutToStop =
         requested
             && observed.status().appliedSpec().isPresent()
@@ -111,8 +118,9 @@ public final class HibernatedSpec {
   }
 
   /**
-   * Without the hibernation state, the cluster would resume with the requested spec and its nodes
-   * would not wait for each other. The first one would accept writes for records that it lacks.
+   * Restores a lost status from the copy of the spec on the StatefulSets. Without the hibernation
+   * state, the cluster would resume with the requested spec and its nodes would not wait for each
+   * other. The first one would accept writes for records that it lacks.
    */
   private static ObservedCluster withRestoredStatus(ObservedCluster observed, Instant now) {
     ClusterStatus status = observed.status();
@@ -121,7 +129,8 @@ public final class HibernatedSpec {
     }
     RackTopology topology = RackTopology.of(observed);
     Optional<JsonObject> copy = copyIn(topology);
-    // Beside running pods, a copy that the status contradicts is about to be used or removed.
+    // If there are pods and an applied spec, the status was not lost. The copy then belongs to a
+    // hibernation that is about to start or has just ended.
     if (copy.isEmpty() || (status.appliedSpec().isPresent() && !topology.pods().isEmpty())) {
       return observed;
     }
@@ -131,7 +140,8 @@ public final class HibernatedSpec {
             .appliedSpec(copy)
             .acceptedSpec(Optional.empty())
             .operatorState(status.operatorState().withHibernation(Optional.of(hibernation)));
-    // An applied spec alone would mean that the cluster has run without its bootstrap.
+    // Also restore that spec.bootstrap is unfinished. With only an applied spec, the status would
+    // claim that the cluster has already run without it.
     if (BootstrapState.of(observed).filter(state -> !state.hasEnded()).isPresent()) {
       restored.milestones(status.milestones().withUnfinishedBootstrap());
     }

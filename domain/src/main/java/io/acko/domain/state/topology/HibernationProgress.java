@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Determines whether a cluster is hibernated or has started to stop.
+ * Determines how far a hibernation has progressed. Hibernation stops all pods of a cluster and
+ * keeps their PVCs.
  *
- * <p>Once some pods have stopped, the others accept no clients and cannot be stable, so they stop
- * without further checks. Pods created since then belong to a resume and need the full checks
- * again.
+ * <p>The safety checks run before the first pod stops. After that, the cluster serves no clients
+ * and cannot be stable, so the remaining pods stop without further checks. A pod that was created
+ * since then belongs to a resume, and stopping it needs the full checks again.
  */
 public final class HibernationProgress {
   private HibernationProgress() {}

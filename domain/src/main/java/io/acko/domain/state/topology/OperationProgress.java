@@ -22,10 +22,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Updates the state of an on-demand operation from each observation.
+ * Tracks an on-demand operation, which is a restart of some or all pods that the user has requested
+ * in the spec.
  *
- * <p>A pod is done when a pod with its name and a new UID is ready. A crash therefore neither
- * repeats nor skips a restart, and a pod that a rollout has replaced is not restarted again.
+ * <p>A pod is done when a pod with its name and a new UID is ready. A crash of the operator
+ * therefore neither repeats nor skips a restart, and a pod that a rollout has replaced is not
+ * restarted again.
  */
 public final class OperationProgress {
   /**

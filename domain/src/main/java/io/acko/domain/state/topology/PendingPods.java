@@ -114,7 +114,8 @@ public final class PendingPods {
   public List<Problem> problems(Instant now) {
     List<Problem> all = new ArrayList<>();
     for (ObservedPod pod : observed.pods()) {
-      // The node comes first, because the kubelet's and the scheduler's messages are then outdated.
+      // A failed Kubernetes node is reported first, because it makes the messages of the kubelet
+      // and the scheduler outdated.
       NodeOutage.of(observed, pod)
           .map(outage -> outage.problem(observed))
           .or(
@@ -145,7 +146,9 @@ public final class PendingPods {
   }
 
   /**
-   * The probe runs inside the pod, so its failure rules out the network, unless the gate is closed.
+   * Reports a server that has served before, but now neither responds nor passes its probe. The
+   * probe runs inside the pod, so the network cannot be the cause. A closed readiness gate also
+   * fails the probe, so that case is excluded.
    */
   private Optional<Problem> hung(ObservedPod pod) {
 
@@ -164,7 +167,10 @@ public final class PendingPods {
                 .formatted(pod.nodeName().orElse("its node"))));
   }
 
-  /** A proxy in the pod also closes connections while the server is still starting. */
+  /**
+   * Reports a server that closes new connections. It must have been ready before, because a proxy
+   * in the pod also closes connections while the server is starting.
+   */
   private Optional<Problem> closesConnections(ObservedPod pod) {
     boolean closes =
         observed
@@ -192,9 +198,10 @@ public final class PendingPods {
   }
 
   /**
-   * Returns whether the pod's problem is a failed start of a server that now responds. The pod
-   * keeps it until it is ready, which includes migrations, but its cure must not be repeated. Other
-   * crashes are still reported, because a successful start does not show that their cause is gone.
+   * Returns whether the server failed to start earlier, but responds now. The pod shows that
+   * failure until it is ready, which includes migrations, and the user should not be advised to fix
+   * it again. Other crashes are still reported, because a successful start does not show that their
+   * cause is gone.
    */
   public static boolean isCured(ObservedCluster observed, ObservedPod pod) {
     return pod.isServerStarted()
@@ -378,7 +385,10 @@ public final class PendingPods {
         .map(text -> problem(Reason.POD_PENDING, name, text).withSeverity(severity));
   }
 
-  /** The author of a webhook can use the words of a temporary error too. */
+  /**
+   * Returns whether the error ends by itself. Known rejections are excluded first, because a
+   * webhook's message may contain the same words as a temporary error.
+   */
   private static boolean isTemporary(String error) {
     return RejectionRules.recognize(answerIn(error)).isEmpty() && TEMPORARY.matcher(error).find();
   }

@@ -14,11 +14,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * Selects the defaults of a rack's pods, above all the user that the server runs as (ADR 0089).
+ * Selects the defaults for a rack's pods, mainly whether the server runs as root (ADR 0089).
  *
- * <p>Only its owner can read a file that the server has created, so a rack that may have run as
- * root stays root until the spec sets another user. The profile is an annotation of the StatefulSet
- * and of its PVCs, so it lasts as long as the data.
+ * <p>The server creates files that only their owner can read. A rack that may have run as root
+ * therefore stays root until the spec sets another user. The profile is stored in an annotation of
+ * the StatefulSet and of its PVCs, so it lasts as long as the data.
  */
 public enum PodProfile {
   /** ACKO created the rack. Its pods get no default that could stop them from running. */
@@ -64,7 +64,11 @@ public enum PodProfile {
     return this == LEGACY ? JsonObject.EMPTY : JsonObject.of(ObjectNames.POD_PROFILE, text);
   }
 
-  /** A new StatefulSet may reuse any PVC with the cluster's name, and runs like the other racks. */
+  /**
+   * Returns the profile for a new StatefulSet: the least restricted one among the existing
+   * StatefulSets and PVCs. The new pods may reuse any of those PVCs, and should run like the other
+   * racks.
+   */
   private static PodProfile inherited(ObservedCluster observed) {
     return observed.objects().values().stream()
         .filter(

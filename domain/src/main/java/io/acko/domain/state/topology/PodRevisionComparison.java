@@ -63,8 +63,9 @@ public record PodRevisionComparison(
   }
 
   /**
-   * While the StatefulSet and the ConfigMap have different hashes, every new pod gets a mismatched
-   * file. Restarting it for that reason would loop forever.
+   * Returns the revision to compare the pod with. While the StatefulSet and the ConfigMap have
+   * different hashes, every new pod gets a mismatched file. Restarting it for that reason would
+   * loop forever.
    */
   private static DesiredRevision expected(
       ObservedCluster observed, RackStatefulSet set, DesiredRevision desired, ObservedPod pod) {
@@ -80,7 +81,10 @@ public record PodRevisionComparison(
         .orElse(desired);
   }
 
-  /** A request for a refill changes the pod template too, but is not an upgrade of the operator. */
+  /**
+   * Returns whether the pod template has the init container that empties storage for a refill. That
+   * container changes the template, which must not be mistaken for an upgrade of the operator.
+   */
   private static boolean refills(RackStatefulSet set) {
     return set.object()
         .body()

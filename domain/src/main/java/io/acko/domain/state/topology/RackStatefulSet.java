@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param replicas its current {@code spec.replicas}
  * @param pods the pod names by ordinal
  * @param hibernatedReplicas the replica count to restore after hibernation; otherwise 0
- * @param stableReplicas the replica count that includes its members of the last stable cluster,
- *     except one that the operator scales down; 0 during hibernation
+ * @param stableReplicas the replica count when the cluster was last stable, without a pod that the
+ *     operator is scaling down; 0 during hibernation
  */
 public record RackStatefulSet(
     ObservedObject object,

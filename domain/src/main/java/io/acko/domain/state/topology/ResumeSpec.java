@@ -12,19 +12,28 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Builds the spec with which a hibernated cluster resumes. All its servers start together, so no
- * replica could repair the damage of an edit. Everything that reaches a pod therefore stays as it
- * stopped, except for the fields listed here, none of which can lose a record.
+ * Builds the spec with which a hibernated cluster starts again.
+ *
+ * <p>The user may have edited the spec while all pods were stopped. In a rolling restart, the other
+ * replicas would survive a harmful edit, but in a resume all servers start together. The pods
+ * therefore start with the settings with which they stopped. Only edits of the fields listed here
+ * apply at once, because they cannot lose a record.
  */
 final class ResumeSpec {
   private static final String RACK = "rackConfig.racks[id].";
   private static final String SERVER = "podSpec.aerospikeContainer.";
 
-  /** The top-level fields that decide which pods there are and what they run. */
+  /**
+   * The top-level fields that decide which pods there are and what they run. They keep the values
+   * with which the cluster stopped.
+   */
   private static final List<String> HELD =
       Stream.concat(Stream.of("size", "aerospikeConfig"), PodSpecHash.sections().stream()).toList();
 
-  /** Scheduling, resources, the source of the image, and what may be deleted or ignored. */
+  /**
+   * The fields whose edits always apply: scheduling, resources, the source of the image, and what
+   * may be deleted or ignored.
+   */
   private static final List<Field> ALWAYS =
       concat(
           List.of(new Field("image", ResumeSpec::isSameServer)),
@@ -45,7 +54,9 @@ final class ResumeSpec {
           pvcDeletion("storage."),
           pvcDeletion(RACK + "storage."));
 
-  /** What else can keep a pod from starting as it stopped. */
+  /**
+   * The fields whose edits apply only if a pod fails to start, because they may fix that failure.
+   */
   private static final List<Field> CURES =
       concat(
           serverCures("aerospikeConfig."),
@@ -80,7 +91,10 @@ final class ResumeSpec {
     return take(CURES, spec, requested);
   }
 
-  /** A cold start aborts at a memory limit, and ignores the limits on storage (server 8.1.2). */
+  /**
+   * Returns the server settings that can fix a failed start. They include memory limits, at which a
+   * starting server aborts, but not storage limits, which it ignores (server 8.1.2).
+   */
   private static List<Field> serverCures(String config) {
     String namespace = config + "namespaces[name].";
     return concat(
