@@ -26,11 +26,11 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * An expensive pure function together with all of its arguments, so that equal computations have
- * equal results. {@link ComputationCache} relies on this.
+ * An expensive pure function together with all of its arguments. Two equal computations have equal
+ * results, so {@link ComputationCache} can reuse the result of the previous reconcile.
  *
- * <p>A resource argument should be {@link ClusterResource#withoutObservedState}, or every status
- * write would repeat the computation.
+ * <p>Pass a resource as {@link ClusterResource#withoutObservedState}. Otherwise every status write
+ * would change the argument, and the result would never be reused.
  */
 public sealed interface Computation<T> {
   T compute();

@@ -11,7 +11,8 @@ import java.util.Optional;
  * <p>A result that a reconcile does not use is dropped. Not thread-safe.
  */
 public final class ComputationCache {
-  // Lists, because there are few entries and equality, unlike hashing, skips shared documents.
+  // These are lists and not hash maps. There are few entries, and equals skips a JSON document that
+  // both sides share, whereas a hash has to read all of it.
   private final List<Entry> previous;
   private final List<Entry> current = new ArrayList<>();
 

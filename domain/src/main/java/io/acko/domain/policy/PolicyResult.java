@@ -41,8 +41,8 @@ public sealed interface PolicyResult {
   }
 
   /**
-   * The policy must wait. This is not a failure, but it blocks the steps of later policies, except
-   * protective ones.
+   * The policy must wait. This is not a failure, but the steps of later policies do not run. The
+   * exception is the protective policies, which let pods start and keep node drains safe.
    *
    * @param state the operator state to store before the policy can continue
    */

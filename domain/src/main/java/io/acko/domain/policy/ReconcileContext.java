@@ -41,10 +41,14 @@ import java.util.function.BiPredicate;
 /**
  * The input of a {@link ReconcilePolicy}.
  *
+ * <p>A cluster can have three different specs at once. The current spec is the one in the resource.
+ * The last valid spec, also called the accepted spec, is the newest one that passed all checks. The
+ * applied spec is the last one that was rolled out completely.
+ *
  * @param safety the observation, with the stored operator state updated from it
  * @param cache the results of expensive computations
- * @param specUnverified whether the spec is not in effect and no valid one is recorded to replace
- *     it
+ * @param specUnverified true if the current spec has not been accepted, and the status has no
+ *     earlier valid spec to use instead
  */
 @Provisional(only = {"new", "observed", "now", "isStable"})
 public record ReconcileContext(
@@ -68,7 +72,10 @@ public record ReconcileContext(
         /* specUnverified= */ false);
   }
 
-  /** Returns the context for protective policies while the current spec is not in effect. */
+  /**
+   * Returns this context with the last valid spec. The policies that protect running pods use it
+   * while the current spec cannot be applied.
+   */
   public ReconcileContext withLastValidSpec() {
     return resource().status().lastValidSpec().isPresent()
         ? new ReconcileContext(observed().withLastValidSpec(), now(), delays, cache)
@@ -76,8 +83,9 @@ public record ReconcileContext(
   }
 
   /**
-   * Returns the context with the spec from which a StatefulSet's pod template was built: this one
-   * or the applied one. They differ while a valid change waits or cannot be written.
+   * Returns the context with the spec from which a StatefulSet's pod template was built. That is
+   * this context's spec, or the applied spec if a change has not reached the StatefulSet yet. The
+   * result is empty if neither spec matches.
    */
   public Optional<ReconcileContext> withSpecOf(RackStatefulSet set) {
     return set.hasTemplateOf(resource())
@@ -101,8 +109,11 @@ public record ReconcileContext(
   }
 
   /**
-   * Validates the spec; empty during deletion. An edit that waits for the resume is reported while
-   * the cluster is hibernated, but its conflict with the stopped spec does not block the resume.
+   * Validates the spec. A cluster that is being deleted has no findings.
+   *
+   * <p>A hibernated cluster resumes with the spec with which it stopped, and later edits wait until
+   * it runs again. Those edits are validated during the hibernation, so that the user sees errors.
+   * They are left out during the resume, so that they cannot block it.
    */
   public ValidatedSpec validation() {
     if (resource().deleting()) {
@@ -132,7 +143,11 @@ public record ReconcileContext(
     return safety.operatorState();
   }
 
-  /** Returns the operator state for a reconcile that does not request the recorded disruption. */
+  /**
+   * Returns the operator state in which the recorded disruption, such as a restart that has not
+   * started yet, is cancelled. A reconcile stores this state if no policy requests the disruption
+   * again.
+   */
   public PersistedOperatorState withRecordedCancelled() {
     return operatorState()
         .withJournal(journal -> DisruptionProgress.cancelRecorded(journal, observed()));
@@ -208,7 +223,10 @@ public record ReconcileContext(
         .toList();
   }
 
-  /** Returns the step that sends a request to the selected pods that have an agent, if any do. */
+  /**
+   * Returns the step that asks the selected pods to change their migration settings. Pods without
+   * the migration agent, which carries out such requests, are skipped.
+   */
   public List<WriteStep> request(
       MigrationRequest request, BiPredicate<String, AerospikeNodeInfo> selected) {
     List<AerospikeEndpoint> servers =

@@ -21,11 +21,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Keeps the AerospikeRestore of {@code spec.bootstrap} in step with the spec until the bootstrap
- * has ended.
+ * Restores a backup into a new cluster that has {@code spec.bootstrap}. The policy creates an
+ * AerospikeRestore, and keeps it up to date until this bootstrap has ended.
  *
- * <p>It never waits, so a failing restore holds up no repair. A completed restore is kept as a
- * record. Any other is deleted when it is no longer wanted, or it could write records later.
+ * <p>The policy never waits for the restore, so a failing restore does not delay the repair of
+ * pods. A completed AerospikeRestore is kept for reference. An unfinished one is deleted when it is
+ * no longer needed, because it could otherwise still write records.
  */
 public final class BootstrapPolicy implements ReconcilePolicy {
 
@@ -62,7 +63,8 @@ public final class BootstrapPolicy implements ReconcilePolicy {
             JsonObject.of(
                 "spec", settings.restoreSpec(context.resource().key().name(), mayStartEmpty)));
     if (restore.isEmpty()) {
-      // A name collision would count in the cluster's circuit breaker. The condition reports it.
+      // If another AerospikeRestore has this name, the write would fail and count in the circuit
+      // breaker. It is skipped, and a status condition reports the collision.
       return BootstrapState.restoreWithItsName(context.observed()).isPresent()
           ? List.of()
           : context.apply(manifest);
@@ -76,7 +78,10 @@ public final class BootstrapPolicy implements ReconcilePolicy {
         : List.of(new WriteStep.Apply(manifest, Optional.of(restore.get().metadata().uid())));
   }
 
-  /** Records may come from half a restore, so a store without a backup must then be an error. */
+  /**
+   * Returns whether the cluster may already have records. They could come from an interrupted
+   * restore, so the next restore must fail if it finds no backup.
+   */
   private static boolean mayHaveRecords(ReconcileContext context) {
     ObservedCluster observed = context.observed();
     return observed.pods().stream()

@@ -23,14 +23,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Stops all pods together while keeping their PVCs, and tracks the resume. {@code
- * StatefulSetPolicy} recreates the pods.
+ * Hibernates a cluster: stops all pods together and keeps their PVCs. The policy also tracks the
+ * resume, in which {@code StatefulSetPolicy} recreates the pods.
  *
- * <p>Hibernation starts only from a stable cluster that runs its spec, and whose data is on PVCs or
- * may be lost. The pods are recorded first, so they do not count as lost and return in the same
- * number. From the first stop to the last return, no node accepts clients without the others: a
- * node that runs alone would recreate a record at generation 1, and that acknowledged write would
- * lose against the older record when the others return.
+ * <p>Hibernation starts only if the cluster is stable and runs its spec. Its data must be on PVCs,
+ * unless the user has accepted the loss. The operator first records the pods in the status, so that
+ * they do not count as lost and the same number of pods returns.
+ *
+ * <p>While the pods stop or return, no Aerospike node accepts clients without the others. A node
+ * that ran alone would treat the update of a record on another node as a new record. When the other
+ * node returned, its older record would replace that acknowledged write.
  */
 public final class HibernationPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(1);
@@ -66,13 +68,14 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Pods stop only after they are recorded in the status, and only if the safety checks pass in the
-   * same reconcile: a node that has failed since cannot be sent the new min-cluster-size.
+   * Starts a hibernation in two reconciles. The first records the pods in the status. The second
+   * repeats the safety checks and stops the pods. The checks are repeated because a node that has
+   * failed in between cannot receive the new min-cluster-size.
    */
   private static PolicyResult begin(ReconcileContext context) {
     if (!context.resource().hasStoppedForHibernation()
         && HibernationProgress.awaitsRollout(context.observed(), context.operatorState())) {
-      // A wait would block the rollout, which reports its own progress.
+      // A rollout must finish first. Returning a wait here would block that rollout.
       return new PolicyResult.InSync();
     }
     HibernationState hibernation = snapshot(context);

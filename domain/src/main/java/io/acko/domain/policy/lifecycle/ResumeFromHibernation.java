@@ -24,14 +24,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Tracks a resuming cluster until all its Aerospike nodes form one stable cluster. */
+/**
+ * Tracks a cluster whose pods start again after hibernation, until all its Aerospike nodes form one
+ * stable cluster. If a pod cannot return, the user can allow data loss to resume without it.
+ */
 record ResumeFromHibernation(ReconcileContext context, HibernationState hibernation) {
-  /** How long a pod without a reported problem is awaited, even with a data loss override. */
+  /**
+   * How long the resume waits for a starting pod that reports no problem, even if the user has
+   * allowed data loss.
+   */
   private static final Duration STARTING = Duration.ofMinutes(10);
 
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
-  /** The failures whose action works during a resume and keeps the pod's records. */
+  /**
+   * The pod failures that the user can fix during a resume without losing the pod's records.
+   */
   private static final Set<Reason> CURABLE =
       Set.of(
           Reason.OPEN_FILE_LIMIT_TOO_LOW,
@@ -88,7 +96,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * A pod that was no member before the hibernation can still keep the cluster from being stable.
+   * Returns advice for a pod that cannot be scheduled, or empty text. Such a pod keeps the cluster
+   * from becoming stable, even if it was not a member before the hibernation.
    */
   private String unscheduled() {
     return context.observed().pods().stream()
@@ -125,7 +134,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     }
     String repair = "; " + PendingPods.remedy(failing.getFirst());
     DataLossOverride override = DataLossOverride.of(context.resource());
-    // Only this message has the ID of the change, so a user who tries to consent always gets it.
+    // To allow data loss, the user needs a change ID that only this message shows. If the user has
+    // already set the annotation, the message therefore always includes the hint.
     if (override.value().isEmpty() && !mayNeedDataLoss(missing)) {
       return repair;
     }
@@ -135,8 +145,10 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * Consent gives up every failing pod, so it is not proposed while one has a cure that keeps its
-   * records. Several servers that all fail probably share a cause, unless their storage is damaged.
+   * Returns whether the status should propose to resume without the failing pods. That gives up the
+   * records of all of them, so it is not proposed while one of them can be fixed. It is also not
+   * proposed if all of several servers fail, because they probably share one cause. Damaged storage
+   * is the exception.
    */
   private boolean mayNeedDataLoss(List<String> missing) {
     // A failure counts during the kubelet's next attempt too, so that the message stays the same.

@@ -15,8 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits while the referenced template is unavailable, and removes the resync annotation once the
- * status holds the new snapshot. Removing it earlier would lose the request in a crash.
+ * Handles a cluster that has {@code spec.templateRef}. Such a cluster uses a snapshot of its
+ * template, which is kept in the status. While the template is unavailable, the policy waits.
+ *
+ * <p>The user requests a new snapshot with the resync annotation. The policy removes the annotation
+ * only after the status has the new snapshot, so that an operator crash cannot lose the request.
  */
 public final class TemplateSnapshotPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofMinutes(1);

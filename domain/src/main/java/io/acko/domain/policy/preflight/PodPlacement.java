@@ -31,15 +31,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the replacement of one pod has a Kubernetes node once the pod has left.
+ * Predicts whether the scheduler would find a Kubernetes node for the successor of a pod, which is
+ * the pod that the StatefulSet creates in its place.
  *
- * <p>Any other node must meet all constraints. The pod's own node is judged only by the constraints
- * that change, because the scheduler has accepted the others. If the pod is about to stop, the
- * present labels, taints, room and readiness of its own node count as well, and so does the present
- * spread.
+ * <p>The successor can stay on the pod's node or move. A different node must meet all scheduling
+ * constraints. The pod's own node must meet only the constraints that change, because the scheduler
+ * has already accepted the others.
+ *
+ * <p>The node itself may have changed since the pod was scheduled. Just before the pod is stopped,
+ * the node's labels, taints, free resources and readiness are therefore checked too, as is the
+ * topology spread.
  *
  * @param preflights the preflights of the change, whose pods show what the real scheduler does
- * @param stopsNow false if a change is judged before it is applied
+ * @param stopsNow true just before the pod is stopped; false if a spec change is checked before it
+ *     is applied
  */
 record PodPlacement(
     ObservedCluster observed,
@@ -53,7 +58,7 @@ record PodPlacement(
   /**
    * A condition on a Node object.
    *
-   * @param text completes "no Kubernetes node"
+   * @param text the condition as it appears in a message, after the words "no Kubernetes node"
    * @param appliesToOwnNode whether the node on which the pod runs must meet it too
    */
   private record Constraint(String text, boolean appliesToOwnNode, Predicate<JsonObject> allows) {}
@@ -76,7 +81,8 @@ record PodPlacement(
                     SchedulingConstraints.applied(
                         observed.resource(), set.id(), DefaultSecurityContext.of(observed, rack)))
             .orElse(template);
-    // What mutating admission has changed in the running pod, it would change in the successor.
+    // If mutating admission added tolerations to the running pod, it will add them to the successor
+    // too.
     List<JsonObject> added =
         running.tolerations().stream()
             .filter(one -> !specified.tolerations().contains(one))
@@ -173,7 +179,8 @@ record PodPlacement(
       return Optional.of("PriorityClass " + missingClass.get() + " does not exist");
     }
     if (canStay()) {
-      // Only the scheduler knows the pods that an affinity refers to.
+      // This class cannot evaluate a new pod affinity, because it does not know the pods that the
+      // affinity selects. It uses the scheduler's result for the preflight pod.
       boolean hasNewAffinity = !before().podAffinity().containsAll(after().podAffinity());
       return hasNewAffinity ? schedulerRejection() : Optional.empty();
     }
@@ -244,8 +251,9 @@ record PodPlacement(
               !before().podAntiAffinity().contains(term),
               node -> membersBeside(node, term) == 0));
     }
-    // A zone or a node that was added since can upset the spread. But if admission changes the
-    // pod's selectors, it is unknown which nodes the scheduler counts.
+    // A zone or node that was added after the pod was scheduled can violate the spread, so the pods
+    // are counted again. That is skipped if the selectors of the pod and the template differ,
+    // because it is then unknown which nodes the scheduler counts.
     boolean recounts =
         stopsNow
             && after().nodeSelector().equals(before().nodeSelector())
@@ -263,8 +271,8 @@ record PodPlacement(
     all.add(
         new Constraint(
             "is ready and not cordoned", stopsNow, node -> schedulable.contains(name(node))));
-    // Only some nodes are inspected. For a change, the preflight pod shows whether another has
-    // room.
+    // The operator reads the pods of only some nodes, and a restart relies only on those nodes. For
+    // a spec change, the preflight pod shows whether another node has room.
     all.add(
         new Constraint(
             "is among the " + facts.pods().size() + " whose free room was read",
@@ -273,7 +281,9 @@ record PodPlacement(
     return all;
   }
 
-  /** Leaves out the PVCs that the restart deletes. */
+  /**
+   * Returns one constraint for each PVC of the pod, except for local PVCs that the restart deletes.
+   */
   private List<Constraint> volumes() {
     List<ObjectRef> released =
         LocalPvcs.release(observed, List.of(pod)).stream().map(WriteStep::target).toList();
@@ -299,7 +309,10 @@ record PodPlacement(
     return matching == null || matching.contains(name(node));
   }
 
-  /** Mutating admission may add tolerations, which the node of a preflight pod then shows. */
+  /**
+   * Returns whether the successor tolerates the node's taints. Mutating admission may add
+   * tolerations, so a node that was chosen for the preflight pod also counts as tolerated.
+   */
   private boolean isTolerated(JsonObject node) {
     return after().tolerates(node)
         || preflights.stream()
@@ -331,9 +344,9 @@ record PodPlacement(
   }
 
   /**
-   * Returns the priority below which the scheduler would preempt other pods for the successor. It
-   * preempts none under {@code preemptionPolicy: Never}. The running pod shows that policy, but it
-   * does not show that of a new PriorityClass.
+   * Returns the priority below which the scheduler would preempt other pods for the successor. No
+   * preemption is assumed if the running pod has {@code preemptionPolicy: Never}. The same applies
+   * if the successor gets a new PriorityClass, whose policy is unknown.
    */
   private int preemptingPriority() {
     return facts

@@ -45,12 +45,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The test of one revision that no StatefulSet has yet. It has no stored state: while it runs, the
- * pod shows the result, and afterwards the hashes of the StatefulSet show that it is done.
+ * A preflight: a short-lived pod that tests a new image, configuration or pod spec before any
+ * StatefulSet gets it. Nothing about it is stored. While it runs, the pod shows the result.
+ * Afterwards, the hashes on the StatefulSet show that the change needs no further test.
  *
- * <p>The pod exists in several sizes, and the first that the API server admits is created. If the
- * full-size pod comes first and finds no room, a small one runs beside it. The full-size pod stays
- * Pending meanwhile, as evidence for {@link PodPlacement} and as a signal to an autoscaler.
+ * <p>There may be no room for an extra pod, so the pod has several variants with different
+ * resources, called sizes. The operator creates the first size that the API server admits. If that
+ * is the full-size pod and it cannot be scheduled, a small pod runs the test. The full-size pod
+ * stays Pending, so that {@link PodPlacement} can read the scheduler's reason and an autoscaler can
+ * add a node.
  *
  * @param rack the first rack that would get the revision
  */
@@ -63,7 +66,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   private static final String WAY_OUT =
       ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested";
 
-  /** The rejections that can depend on the requests and limits, or on another policy for pods. */
+  /**
+   * The admission errors after which a preflight pod of another size might still be admitted.
+   */
   private static final Set<FailureReason> REFUSALS =
       Set.of(
           FailureReason.QUOTA_EXCEEDED,
@@ -74,7 +79,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
           FailureReason.WEBHOOK_DENIED,
           FailureReason.UNRECOGNIZED_REJECTION);
 
-  /** The age at which a pod without room is replaced, if another may do better. */
+  /**
+   * The age at which a preflight pod that found no room may be replaced: see {@link #podsToKeep}.
+   */
   private static final Duration RETRY_AGE = Duration.ofMinutes(1);
 
   /** Returns the preflights that the spec needs, one per distinct pod. The spec must be valid. */
@@ -84,7 +91,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Adds what decides the labels of a preflight pod. Nothing is read unless a change is untested.
+   * Extends the query with the objects that determine the labels of a preflight pod. Nothing is
+   * added unless a change is untested.
    */
   public static UnwatchedResourceQuery addTo(
       UnwatchedResourceQuery query, ObservedCluster observed) {
@@ -110,7 +118,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return REFUSALS.contains(failure.reason());
   }
 
-  /** Adds the way out if admission has refused the step's preflight pod. */
+  /**
+   * If admission has refused the step's preflight pod, adds to the error how to skip the preflight.
+   */
   public static StepOutcome withAdvice(WriteStep step, StepOutcome outcome) {
     if (!(step instanceof WriteStep.Apply
         && ObjectNames.isPreflightPod(step.target())
@@ -130,7 +140,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
       return List.of();
     }
     RackTopology topology = RackTopology.of(observed);
-    // A removed rack gets the change too, and the racks that replace it test it.
+    // A rack that was removed from the spec also gets the change while it has pods. The preflights
+    // of the new racks test the change for it.
     boolean replacesRacks =
         RemovedRacks.of(observed).stream().anyMatch(rack -> isUntested(observed, topology, rack));
     Map<String, Preflight> byName = new LinkedHashMap<>();
@@ -151,7 +162,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return List.copyOf(byName.values());
   }
 
-  /** Returns the existing racks whose pods must be protected from the spec. It may be invalid. */
+  /**
+   * Returns the existing racks whose pods the spec would restart with an untested revision. The
+   * spec does not have to be valid.
+   */
   static List<Rack> untestedRacks(ObservedCluster observed) {
     RackTopology topology = RackTopology.of(observed);
     List<Rack> racks =
@@ -245,8 +259,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns the pod to create. If a policy refuses the full-size pod and no other may take its
-   * place, that is the full-size pod, so that the rejection is reported as a failed write.
+   * Returns the preflight pod to create next, if any. If admission has refused the full-size pod
+   * for another reason than a quota, that pod is returned anyway. Its write then fails, which
+   * reports the rejection.
    */
   Optional<Manifest> nextPod() {
     Manifest fullSize = sizes.fullSize();
@@ -291,8 +306,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns why the change proceeds although the pod has not passed. Unless the change may repair a
-   * database pod, the server must have run: only that tests the image and the configuration.
+   * Returns why the change proceeds although the preflight has not passed. There are two cases. In
+   * the first, the preflight's server is ready, and the pod's problem may be unrelated to the
+   * change. In the second, the preflight has no room or no clear result, and the change may repair
+   * a broken database pod.
    */
   Optional<String> skipReason() {
     Optional<String> inconclusive = problem().filter(this::isInconclusive).map(Preflight::describe);
@@ -389,8 +406,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns whether the problem may not be caused by the change. A container that the database pods
-   * already run may need their data, labels or ordinal.
+   * Returns whether the preflight pod's problem may be unrelated to the change. For example, an
+   * unchanged sidecar may crash only because it needs the data, labels or ordinal of a database
+   * pod.
    */
   private boolean isInconclusive(PodProblem problem) {
     ClusterResource resource = observed.resource();
@@ -415,7 +433,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
             .noneMatch(one -> one.has("name", container));
   }
 
-  /** Returns whether admission moves the StatefulSet to another registry, but not this pod. */
+  /**
+   * Returns whether mutating admission rewrites the image registry in the StatefulSet, but has not
+   * done so in the preflight pod.
+   */
   private boolean lacksImageRewrite() {
     ClusterResource resource = observed.resource();
     Optional<ClusterResource> applied = resource.status().appliedSpec().map(resource::withSpec);
@@ -462,7 +483,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     };
   }
 
-  /** A preflight container is never restarted. */
+  /**
+   * Describes the problem without "CrashLoopBackOff", because a preflight container is never
+   * restarted.
+   */
   private static String describe(PodProblem problem) {
     return problem.text().replaceFirst("^CrashLoopBackOff: ", "");
   }
@@ -475,7 +499,11 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return pod().flatMap(pod -> pod.containers().problem()).filter(this::endsPreflight);
   }
 
-  /** A server that is still starting may yet reject the configuration. */
+  /**
+   * Returns whether the problem is the final result. A lack of room is not. Neither is a possibly
+   * unrelated problem while the server is still starting, because the server may yet reject the
+   * configuration.
+   */
   private boolean endsPreflight(PodProblem problem) {
     return !lacksRoom(manifest())
         && (!isInconclusive(problem)

@@ -8,8 +8,9 @@ import io.acko.domain.policy.ReconcilePolicy;
 import java.util.List;
 
 /**
- * Deletes the preflight pods that are no longer needed: the change was applied, superseded or
- * paused, or the status has recorded the failure. A retry therefore runs a new pod.
+ * Deletes the preflight pods, which test a change before it is applied, when they are no longer
+ * needed. That is when the change was applied, superseded or paused, or when the status has
+ * recorded the failure. A retry therefore runs a new pod.
  */
 public final class PreflightCleanupPolicy implements ReconcilePolicy {
   @Override

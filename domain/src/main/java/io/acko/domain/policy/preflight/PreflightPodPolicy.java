@@ -7,12 +7,16 @@ import io.acko.domain.policy.ReconcilePolicy;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the preflight pods that a change needs. */
+/**
+ * Creates the short-lived pods that test a change before any database pod gets it: see {@link
+ * Preflight}.
+ */
 public final class PreflightPodPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<Preflight> all = Preflight.of(context.observed(), context.cache());
-    // A small pod cannot help a change that does not fit, and would only run into its deadline.
+    // If the database pods could not be scheduled with the change, the change waits anyway. A small
+    // preflight pod would only run until its deadline, so none is created.
     boolean fits = SchedulingCheck.of(context.observed()).obstacle(all).isEmpty();
     return PolicyResult.of(
         all.stream()

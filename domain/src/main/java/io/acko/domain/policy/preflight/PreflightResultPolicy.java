@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds back a change until its pods can be scheduled, and each of its preflights has passed or was
- * skipped.
+ * Makes a spec change wait until it is tested. The database pods must be schedulable with the
+ * change, and each test pod ({@link Preflight}) must have passed or been skipped.
  */
 public final class PreflightResultPolicy implements ReconcilePolicy {
   /** No watch event reports a volume that cannot be mounted, or a new Kubernetes node. */
@@ -23,7 +23,8 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<Preflight> all = Preflight.of(context.observed(), context.cache());
-    // Before the failures, because a preflight pod can reach its deadline during these waits.
+    // The waits are checked before the failures, because a preflight pod can exceed its deadline
+    // merely by waiting.
     Optional<String> obstacle = SchedulingCheck.of(context.observed()).obstacle(all);
     if (obstacle.isPresent()) {
       return PolicyResult.waitFor(Reason.CHANGE_UNSCHEDULABLE, obstacle.get(), RECHECK);
@@ -58,7 +59,11 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  /** Under a lowered quota, the usual advice to skip the preflight would cost a database pod. */
+  /**
+   * Returns the wait for a preflight pod that has no room. The usual advice includes skipping the
+   * preflight. If a quota is already exceeded, that advice is replaced, because a restarted
+   * database pod might not be created again.
+   */
   private static PolicyResult noRoom(String shortage) {
     Problem problem =
         new Problem(

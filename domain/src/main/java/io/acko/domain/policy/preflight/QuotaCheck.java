@@ -29,7 +29,7 @@ record QuotaCheck(
       Pattern.compile("exceeded quota: \\S+, requested: (\\S+), used: (\\S+), limited: (\\S+)");
 
   /**
-   * Returns whether the quotas admit a successor once its pod is gone.
+   * Returns whether the quotas will admit the replacement of a pod once the old pod is gone.
    *
    * <p>The API server's rejection has exact figures, including defaults and injected containers,
    * but only for the first quota that is exceeded. The other quotas are compared with the template.
@@ -97,7 +97,9 @@ record QuotaCheck(
     return amounts.build();
   }
 
-  /** A quota with scopes may not count the database pods. */
+  /**
+   * Returns the quotas without scopes. A quota with scopes might not apply to the database pods.
+   */
   private static Stream<JsonObject> withoutScopes(SchedulingFacts facts) {
     return facts.quotas().stream()
         .filter(quota -> quota.map("spec").list("scopes").items().isEmpty())
@@ -137,7 +139,8 @@ record QuotaCheck(
     BigDecimal growth = BigDecimal.ZERO;
     for (SchedulingCheck.Change change : changes) {
       for (String pod : change.pods()) {
-        // The pod may have defaults from a LimitRange, or an earlier change that is not complete.
+        // Prefer the running pod to the spec. The pod may have defaults from a LimitRange, or the
+        // values of an unfinished earlier change.
         SchedulingConstraints current =
             facts
                 .pod(observed.resource().key().namespace(), pod)
@@ -149,7 +152,10 @@ record QuotaCheck(
     return growth;
   }
 
-  /** These pods are deleted before the rollout. */
+  /**
+   * Returns the quota that the preflight pods use. It counts as free, because they are deleted
+   * before the rollout.
+   */
   private BigDecimal usedByPreflights(String entry) {
     return preflights.stream()
         .flatMap(one -> one.created().stream())

@@ -18,12 +18,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds a pod whose replacement could not be scheduled because of a change, before the change is
- * written. Afterwards a drain would also recreate pods with it, and {@link SuccessorCheck} guards
- * only the operator's own restarts.
+ * Checks that every pod could be scheduled again after a spec change, for example one that raises
+ * the memory request.
  *
- * <p>The preflight pod alone cannot show that. It has no PVCs, and it needs room beside the pods
- * that it would replace.
+ * <p>The check runs before the change is written to the StatefulSets. From then on, a node drain
+ * would also recreate pods with the change, and {@link SuccessorCheck} covers only the operator's
+ * own restarts.
+ *
+ * <p>The test pod of a {@link Preflight} cannot answer this question alone. It has no PVCs, and it
+ * needs room in addition to the running pods.
  */
 public final class SchedulingCheck {
   private final ObservedCluster observed;
@@ -31,7 +34,10 @@ public final class SchedulingCheck {
 
   /** The constraints of a rack with which its pods were scheduled, and those of the spec. */
   record Change(RackStatefulSet set, SchedulingConstraints before, SchedulingConstraints after) {
-    /** A scale-down removes the other pods without restarting them. */
+    /**
+     * Returns the pods that the change would restart. That excludes the pods that a scale-down
+     * removes.
+     */
     List<String> pods() {
       return set.pods().stream().limit(set.target()).toList();
     }

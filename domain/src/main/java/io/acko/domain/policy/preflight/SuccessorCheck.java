@@ -31,8 +31,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Answers one question before the operator stops a running server: would the pod's successor be
- * admitted, and could it be scheduled?
+ * Before the operator stops a running server, checks that Kubernetes would admit and schedule the
+ * pod's successor. The successor is the pod that the StatefulSet creates in its place.
  *
  * <p>A quota, an admission policy or a Kubernetes node can have changed since the pod was created.
  * The pod then keeps running, but Kubernetes would not start it again. The API server answers for
@@ -109,8 +109,9 @@ public final class SuccessorCheck {
   }
 
   /**
-   * Returns why the disruption must wait for its successors. It is empty until the answer to {@link
-   * #query} is part of the observation, and the reconcile carries out no restart before that.
+   * Returns why a restart must wait because a successor might not start. The result is empty while
+   * the observation lacks the answer to {@link #query}. That is safe, because the reconcile fetches
+   * the answer and plans again before it restarts a pod.
    */
   public static Optional<WaitReason> obstacle(
       ObservedCluster observed, DisruptionRequest request, String description) {
@@ -142,7 +143,10 @@ public final class SuccessorCheck {
         .isPresent();
   }
 
-  /** A repair replaces a pod that is already broken. Other disruptions have no successor. */
+  /**
+   * Only restarts are checked. A repair replaces a pod that is already broken, and other
+   * disruptions create no successor.
+   */
   private static boolean applies(ObservedCluster observed, DisruptionType type) {
     return type instanceof DisruptionType.Restart && observed.resource().lifecycle().hasPreflight();
   }

@@ -83,9 +83,10 @@ final class ConfigMapSteps {
   }
 
   /**
-   * Empties the entries that describe a passing state of the original cluster. They may belong to
-   * the field manager of the tool that copied them, so an apply that only omitted them would keep
-   * them. Changing them makes the operator their owner, and its next apply removes them.
+   * Returns empty values for the temporary entries of a ConfigMap that was copied from another
+   * cluster. The tool that copied the entries may be their field manager, so omitting them from an
+   * apply would not remove them. Emptying them makes the operator their owner, and its next apply
+   * removes them.
    */
   private static JsonObject emptiedEntries(CopiedRack rack) {
     return JsonObject.ofTexts(

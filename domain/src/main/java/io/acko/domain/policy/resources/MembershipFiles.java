@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Builds the ConfigMap entries that keep a starting server from serving without the cluster's
- * records, also while the operator is stopped. {@link StartupFiles} describes each entry.
+ * Builds the ConfigMap entries that list which other servers a starting server must wait for.
+ * Without them, the server could serve clients while it lacks the cluster's records. Because the
+ * entries are in the ConfigMap, they also work while the operator is stopped. {@link StartupFiles}
+ * describes each entry.
  */
 final class MembershipFiles {
   static final List<String> KEYS =
@@ -67,9 +69,11 @@ final class MembershipFiles {
   }
 
   /**
-   * A cluster often recovers while one pod restarts, and the running servers then get a lower value
-   * until that pod is back. The entries stay as they are, as long as they are strict enough and the
-   * running pods meet them. Otherwise each restart would cost three writes of every ConfigMap.
+   * Returns whether the present entries can stay although the desired ones differ. While one pod
+   * restarts, the other nodes often finish copying its records, and the desired min-cluster-size
+   * falls until the pod is back. Following that would cost three writes of every ConfigMap per
+   * restart. The entries therefore stay if they are strict enough and the running pods satisfy
+   * them.
    */
   private boolean stillServes(JsonObject present, RequiredMembers desired) {
     if (context.operatorState().disruption().holders().isEmpty()) {
@@ -85,8 +89,8 @@ final class MembershipFiles {
   }
 
   /**
-   * Even a cluster without required members makes a new pod wait for one member. A new node that
-   * reached none would form a cluster of its own and accept writes.
+   * Returns the entry that makes an added pod wait until it reaches one existing member. A new
+   * Aerospike node that reached no member would form a cluster of its own and accept writes.
    */
   private JsonObject membersForNewPods() {
     List<String> members =

@@ -20,8 +20,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Gives the running servers and the ConfigMaps the current {@link MinClusterSize}. This restarts no
- * pod. It protects stored records, so it also runs while the spec is not applied.
+ * Keeps Aerospike's {@code min-cluster-size} at the value that {@link MinClusterSize} computes, on
+ * the running servers and in the ConfigMaps. With fewer members than that, the servers refuse
+ * clients, which protects the records on the missing pods.
+ *
+ * <p>The policy restarts no pod, and also runs while the spec cannot be applied.
  */
 public final class MinClusterSizePolicy {
   private MinClusterSizePolicy() {}

@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Completes the deletion of local PVCs for a planned restart, for example after an operator crash.
+ * Finishes a restart that deletes the pod's local PVCs. The operator deletes the pod first and the
+ * PVCs second, so an operator crash in between leaves the PVCs behind.
  *
- * <p>The restart was already approved as the loss of one replica. The PVCs are deleted only while
- * the pod is terminating and all other pods are ready. A pod that stops for any other reason, such
- * as a drain or a crash, keeps its PVCs (B020).
+ * <p>The safety checks have already approved the loss of this replica. Even so, the PVCs are
+ * deleted only while the pod is terminating and all other pods are ready. A pod that stops for any
+ * other reason, such as a drain or a crash, keeps its PVCs (B020).
  */
 final class PendingPvcDeletions {
   private PendingPvcDeletions() {}

@@ -26,8 +26,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Labels and expands PVCs, deletes those of scaled-down pods if {@code cascadeDelete} is set or
- * else marks them as stale, and marks reused PVCs for wiping.
+ * Manages the PVCs of the database pods, and keeps their labels and sizes up to date.
+ *
+ * <p>After a scale-down, the PVCs of the removed pod are deleted if {@code cascadeDelete} is set.
+ * Otherwise they are marked as stale, because their records become outdated. If the user lets a new
+ * pod reuse a stale PVC, the PVC is marked for wiping.
  *
  * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
  * a recreated cluster has the same name (F047, F048). Deletions are derived in every reconcile, so
@@ -65,7 +68,9 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   /**
-   * The mark outlives the StatefulSet, the status and the cluster. A pod that returns clears it.
+   * Marks the PVC of a scaled-down pod as stale, or clears the mark when the pod returns. The mark
+   * is an annotation on the PVC, so it survives the loss of the StatefulSet, the status and the
+   * cluster.
    */
   private static Optional<WriteStep> markStale(
       ReconcileContext context, RackTopology topology, Pvc pvc) {
@@ -119,7 +124,9 @@ public final class PvcPolicy implements ReconcilePolicy {
         .toList();
   }
 
-  /** Marks the stale PVCs that the user allows to be reused for wiping. */
+  /**
+   * If the user allows a scale-up to reuse stale PVCs, marks them so that they are wiped first.
+   */
   private static List<WriteStep> discard(ReconcileContext context, RackTopology topology) {
     return topology.statefulSets().stream()
         .filter(set -> set.isObserved() && set.retainedReplicas() < set.target())

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 /**
  * Keeps the database running while the spec cannot be applied.
  *
+ * <p>Two earlier specs matter here. The accepted spec is the last one that passed all checks, and
+ * the applied spec is the last one that was rolled out completely.
+ *
  * <p>Normally the policies that apply the spec also undo the deletion of an object, or a manual
  * scale-down of a StatefulSet. They do not run while the circuit breaker is open, the spec is
  * invalid or a change waits. This policy then restores what ran before, so that a mistake in the
@@ -90,7 +93,10 @@ public final class RepairPolicy {
     return PolicyResult.of(steps);
   }
 
-  /** Holds back a spec that must not be the one with which the removed pods start again. */
+  /**
+   * Makes an untested or failed spec wait until the missing pods are restored from the previous
+   * spec.
+   */
   public static PolicyResult awaitRepair(ReconcileContext context) {
     if (!isRepairable(context)) {
       return new PolicyResult.InSync();
@@ -111,10 +117,10 @@ public final class RepairPolicy {
   }
 
   /**
-   * The preflight and the checks for data loss compare a new spec with the StatefulSets. Without
-   * one, all of its pods would start with a spec that nothing has checked. The spec also cannot
-   * restore a rack that it no longer lists, although that rack may still hold the only copy of a
-   * record.
+   * Returns whether a deleted StatefulSet must be restored before the current spec is applied. The
+   * preflight and the data loss checks compare a new spec with the StatefulSet, so without it the
+   * pods would start with an unchecked spec. A rack that the spec no longer lists is restored too,
+   * because it may hold the only copy of a record.
    */
   private static boolean awaitsStatefulSet(ReconcileContext context) {
     boolean isOverridden =
@@ -136,7 +142,10 @@ public final class RepairPolicy {
                     > 0);
   }
 
-  /** If the failed spec were written again too early, all restored pods would start with it. */
+  /**
+   * Returns whether pods are still being restored from the applied spec. If the failed spec were
+   * written again meanwhile, they would all start with it.
+   */
   private static boolean restoresAppliedSpec(ReconcileContext accepted) {
     ReconcileContext source = source(accepted);
     return RemovedMembers.of(source.observed()).stream().anyMatch(one -> reverts(accepted, one))
@@ -145,7 +154,10 @@ public final class RepairPolicy {
             .anyMatch(set -> set.pods().stream().anyMatch(pod -> isStarting(accepted, set, pod)));
   }
 
-  /** A pod that cannot start does not count, because the spec may be what it needs. */
+  /**
+   * Returns whether the pod is still expected to start. A pod that cannot start is not awaited,
+   * because the new spec may be its fix.
+   */
   private static boolean isStarting(ReconcileContext context, RackStatefulSet set, String name) {
     Optional<ObservedPod> pod = context.observed().pod(name);
     if (pod.isEmpty()) {
@@ -157,7 +169,8 @@ public final class RepairPolicy {
                   .noneMatch(Problem::needsPerson);
     }
     if (pod.get().terminating()) {
-      // Its replacement is still to start, unless its Kubernetes node is lost and it never ends.
+      // A terminating pod will be replaced. The exception is a pod on a lost Kubernetes node, which
+      // never finishes terminating.
       return pod.get().server() != ServerContainerState.UNKNOWN;
     }
     return !pod.get().isServerStarted()
@@ -216,8 +229,9 @@ public final class RepairPolicy {
   }
 
   /**
-   * The running nodes got the replication factors of the failed spec before the ConfigMaps did. A
-   * node that started with the previous factors could not join them.
+   * Returns the replication factors that the ConfigMaps have now, which a revert must keep. The
+   * running nodes already use these factors, so a node that started with the previous ones could
+   * not join them.
    */
   private static SortedMap<String, Integer> presentFactors(ReconcileContext source) {
     TreeMap<String, Integer> factors = new TreeMap<>();

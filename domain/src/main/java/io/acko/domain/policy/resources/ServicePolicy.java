@@ -6,8 +6,9 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 
 /**
- * Manages the headless Service, the per-pod Services and the seed Service. The mesh seeds are names
- * in the headless Service, so they must resolve before a pod is ready.
+ * Manages the headless Service, the per-pod Services and the seed Service, through which external
+ * clients discover the cluster. The Aerospike nodes find each other by DNS names of the headless
+ * Service, so those names must resolve before a pod is ready.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class ServicePolicy implements ReconcilePolicy {

@@ -36,9 +36,10 @@ final class ServiceSteps {
   }
 
   /**
-   * One ready pod is enough as a seed, and it is neither starting nor alone. After all pods have
-   * restarted, however, the nodes can serve clients for a long time before any pod is ready. Pods
-   * with a readiness gate are meant to receive no traffic until then.
+   * Returns whether the seed Service must include unready pods. Normally it uses only ready pods,
+   * because a client needs just one to discover the cluster. After all pods have restarted,
+   * however, the servers can serve for a long time before any pod is ready. Pods with a readiness
+   * gate are meant to get no traffic even then.
    */
   private static boolean hasOnlyJoiningPods(ReconcileContext context) {
     List<ObservedPod> pods = context.observed().pods();
@@ -95,7 +96,10 @@ final class ServiceSteps {
     return steps;
   }
 
-  /** Such a pod may wait for its Service, which {@link PodDependenciesPolicy} would recreate. */
+  /**
+   * Returns whether the pod is starting from an earlier spec that had per-pod Services. Its Service
+   * is kept, because the pod may wait for it and {@link PodDependenciesPolicy} would recreate it.
+   */
   private static boolean startsWithEarlierSpec(ReconcileContext context, String pod) {
     return context.observed().pod(pod).filter(PodDependenciesPolicy::isStarting).isPresent()
         && context

@@ -60,8 +60,9 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Under a PDB with a fixed {@code minAvailable}, each new pod would allow one more eviction.
-   * {@code PdbPolicy} closes it in this reconcile, and reports a failure to do so.
+   * Returns whether a scale-up must wait until the PDB blocks evictions. With a fixed {@code
+   * minAvailable}, each new pod would allow one more eviction. {@code PdbPolicy} updates the PDB in
+   * this reconcile, and reports a failure to do so.
    */
   private static boolean awaitsPdb(ReconcileContext context) {
     return !context.spec().disruptionBudgetDisabled()
@@ -74,8 +75,9 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   }
 
   /**
-   * The topology follows the stored status. If this observation shows the cluster stable without a
-   * pod that was scaled down manually, the next reconcile finds its PVCs stale.
+   * Returns whether the cluster has just become stable without a pod that was scaled down manually.
+   * The stored status still lists that pod, so this reconcile would restore it with outdated
+   * records. The next reconcile recognizes its PVCs as stale.
    */
   private static boolean wouldRestoreFormerMember(ReconcileContext context) {
     Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();

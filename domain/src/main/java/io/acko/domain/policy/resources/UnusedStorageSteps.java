@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Applies a correction of {@link UnusedStorage}: it deletes the StatefulSet, which would create the
- * PVCs again, and then the PVCs. {@link StatefulSetPolicy} creates the rack again.
+ * Lets the user correct {@code spec.storage} while the PVCs of a rack have never been bound ({@link
+ * UnusedStorage}). PVC templates are immutable, so the operator deletes the StatefulSet and then
+ * its PVCs. {@link StatefulSetPolicy} then creates the rack with the corrected storage.
  *
- * <p>Binding changes the resourceVersion of a PVC, so the precondition of its deletion fails, and
- * the new pod uses it.
+ * <p>If a PVC is bound at the last moment, its resourceVersion changes and the deletion fails its
+ * precondition. The new pod then uses that PVC.
  */
 public final class UnusedStorageSteps {
   private static final String WHY = "it was never used and differs from spec.storage";
@@ -42,7 +43,8 @@ public final class UnusedStorageSteps {
           Reason.REPLACING_STORAGE,
           "Waiting for the deletion of " + first.ref() + Leftovers.finalizers(first.body()));
     }
-    // With a state, no later policy writes to these objects in the same reconcile.
+    // A result that includes an operator state ends the plan, so no later policy writes these
+    // objects in the same reconcile.
     return new PolicyResult.Apply(
         steps, Optional.of(context.withRecordedCancelled()), Optional.empty());
   }
@@ -56,7 +58,8 @@ public final class UnusedStorageSteps {
     if (!storage.coversRack()) {
       return List.of();
     }
-    // A later PVC is made from the templates, and differs only by the defaults of Kubernetes.
+    // Only a PVC that is older than the StatefulSet counts. A newer PVC was created from its
+    // templates, and differs only in values that Kubernetes has defaulted.
     boolean hasOlderPvc =
         storage.outdatedPvcs().stream().anyMatch(pvc -> isOlder(pvc, set.object()));
     boolean hasOtherTemplates =

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Finds the first stale PVC that keeps a pod from being created. */
+/**
+ * Finds the first stale PVC that blocks a scale-up. A stale PVC was left behind by an earlier pod,
+ * so a new pod would start with its outdated records.
+ */
 final class BlockedScaleUp {
   private BlockedScaleUp() {}
 

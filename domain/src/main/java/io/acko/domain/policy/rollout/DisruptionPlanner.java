@@ -28,20 +28,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Plans every restart, repair, scale-down and hibernation. A policy calls {@link #plan} in each
- * reconcile for as long as it wants the disruption, and gets its steps back only after two phases:
+ * Plans every disruption: a restart, repair, scale-down or hibernation. It relies on the cluster
+ * key, an ID that the Aerospike nodes change whenever a node joins or leaves.
  *
- * <ol>
- *   <li><b>Record.</b> If all safety checks pass, the disruption is written to the status with the
- *       UIDs of its pods, the cluster key and the time. No pod is touched. While it is recorded,
- *       the PDB blocks evictions.
- *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are released if the
- *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
- *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
- *       the first phase starts again. The delay usually begins with the first reading of the
- *       cluster key, so it overlaps with migrations (ADR 0018). {@link DisruptionCheckResult} has
- *       the exceptions.
- * </ol>
+ * <p>A policy calls {@link #plan} in each reconcile for as long as it needs the disruption, and
+ * gets its steps back only after two phases:
+ *
+ * <ol> <li><b>Record.</b> If all safety checks pass, the disruption is written to the status with
+ * the UIDs of its pods, the cluster key and the time. No pod is touched. While it is recorded, the
+ * PDB blocks evictions. <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are
+ * released if the checks pass, the pod UIDs and the cluster key equal the recorded ones, and the
+ * delay in {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value
+ * differs, the first phase starts again. The delay usually begins with the first reading of the
+ * cluster key, so it overlaps with migrations (ADR 0018). {@link DisruptionCheckResult} has the
+ * exceptions. </ol>
  *
  * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s
  * after a node has stopped. The record is kept in the status so that a new leader knows which pods
@@ -51,6 +51,9 @@ import java.util.Set;
  *
  * <p>A recorded disruption that is no longer requested, or no longer safe, is cancelled and then
  * fenced (ADR 0047), so that a delayed write cannot carry it out.
+ *
+ * <p>Fencing means changing the {@code resourceVersion} of the target objects, which makes the
+ * delayed write fail its precondition.
  */
 public final class DisruptionPlanner {
   private static final int MAX_REPORTED_BLOCKERS = 5;
@@ -122,13 +125,17 @@ public final class DisruptionPlanner {
         Optional.of(context.operatorState()));
   }
 
-  /** The pod's preStop hook does the same, but its failure would not stop the restart. */
+  /**
+   * Returns the step that makes the other Aerospike nodes hold (pause) migrations during the
+   * restart, if they have no room for the pod's records. The pod's preStop hook requests the same,
+   * but a failure of the hook would not stop the restart.
+   */
   private static List<WriteStep> hold(ReconcileContext context, DisruptionRequest restart) {
     if (!MigrationHold.appliesTo(context.safety().with(Effect.of(restart, context.safety())))) {
       return List.of();
     }
-    // The size that the nodes report, because the hold must not wait for a member that is absent
-    // already.
+    // The hold lasts until the cluster has this size again. It is the size that the nodes report
+    // now, so that the hold does not wait for a member that is already absent.
     return context.safety().nodes().stream()
         .flatMap(node -> node.membership().size().known().stream())
         .max(Comparator.naturalOrder())
@@ -156,8 +163,9 @@ public final class DisruptionPlanner {
   }
 
   /**
-   * While it is unknown whether a server still runs, no consent lets the disruption start, and the
-   * server may turn out to have lost nothing. The status therefore does not ask for consent yet.
+   * While it is unknown whether a server still runs, omits the message that asks the user to accept
+   * data loss. Accepting would not let the disruption start, and the server may turn out to have
+   * lost nothing.
    */
   private static List<FailedSafetyCheck> withoutPrematureConsent(List<FailedSafetyCheck> blockers) {
     if (blockers.stream().noneMatch(one -> one.check() == SafetyCheck.STATE_KNOWN)) {
@@ -168,7 +176,10 @@ public final class DisruptionPlanner {
         .toList();
   }
 
-  /** Also has one message of each of the first checks, so that none hides another's remedy. */
+  /**
+   * Joins the first few messages. One check can fail many times, so the first message of each of
+   * the first few checks is included too. Otherwise one check could hide the advice of another.
+   */
   static String summary(List<FailedSafetyCheck> blockers) {
     Set<SafetyCheck> checks = EnumSet.noneOf(SafetyCheck.class);
     List<String> shown = new ArrayList<>();

@@ -16,7 +16,8 @@ final class LastPodRemoval {
   static PolicyResult remove(ReconcileContext context, RackStatefulSet set) {
     String why = set.lastPod() + " is scaled down";
     List<WriteStep> steps = new ArrayList<>(List.of(set.scaleTo(set.replicas() - 1, why)));
-    // The pod must stop now that it was judged, not whenever an earlier pod becomes Ready.
+    // With OrderedReady, Kubernetes delays the removal until the earlier pods are Ready. The safety
+    // checks are valid only now, so the operator deletes the pod itself.
     context
         .observed()
         .pod(set.lastPod())

@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Restarts the pods of an on-demand operation, one at a time and after the safety checks.
+ * Restarts the pods that the user lists in {@code spec.operations}, one at a time and after the
+ * safety checks. Rollouts, repairs and scale-downs take priority.
  *
- * <p>{@link RollingRestartPolicy} restarts the unready ones, because no other pod passes the checks
- * meanwhile. Rollouts, repairs and scale-downs take priority. {@code WarmRestart} is also a clean
- * restart, because ACKO's signal crashes a Community Edition server (8.1.2).
+ * <p>A listed pod that is not ready is restarted earlier, by {@link RollingRestartPolicy}, because
+ * it blocks the restart of every other pod.
+ *
+ * <p>A {@code WarmRestart} is carried out as an ordinary restart. The Go operator sends a signal
+ * instead, but that signal crashes a Community Edition server (8.1.2).
  */
 public final class OnDemandRestartPolicy implements ReconcilePolicy {
 
@@ -46,8 +49,8 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns the pods that still have the UID recorded at the start of the operation, unready ones
-   * first, then those that may lack writes because they ran out of blocks.
+   * Returns the pods that the operation has not restarted yet. Unready pods come first. Next are
+   * pods that ran out of free storage blocks, because they may have missed writes.
    */
   private static List<ObservedPod> remaining(ReconcileContext context, OperationState run) {
     return context.topology().statefulSets().stream()
@@ -63,8 +66,9 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
   }
 
   /**
-   * A refill starts with the pod that restarted last. Records that a crash brought back may be only
-   * on that node, and the restart of another pod would copy them.
+   * Orders the pods for a refill, in which each pod restarts empty and gets its records from the
+   * others. The pod that restarted most recently goes first. A crash may have brought deleted
+   * records back on that pod, and restarting another pod would copy them.
    */
   private static int refillOrder(ReconcileContext context, ObservedPod pod) {
     int index =

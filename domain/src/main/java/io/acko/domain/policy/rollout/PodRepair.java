@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans the replacement of a pod that does not serve, and that cannot return as it is. */
+/**
+ * Plans a repair: the replacement of a broken pod that cannot recover by itself, for example
+ * because its configuration is outdated or its local volume is gone.
+ */
 public final class PodRepair {
   private PodRepair() {}
 
@@ -40,8 +43,8 @@ public final class PodRepair {
   /** Returns the replacement, or the reason why it waits. */
   static PolicyResult plan(ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
     RestartReason reason = rollout.reason(pod);
-    // A PDB protects ready pods. If all pods are down, or this is the only one, it would block the
-    // repair forever.
+    // The usual restart step may be an eviction. If all pods are down, or this is the only pod, a
+    // PDB would refuse that eviction forever. In such cases the pod is deleted directly.
     boolean guarded =
         !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
     String why = "the pod was already not ready and needed a restart: " + reason.text();

@@ -26,20 +26,22 @@ import java.util.function.Predicate;
 /**
  * Determines which pods a rolling restart replaces next.
  *
- * @param due the outdated pods that a dynamic change cannot update, and the unready pods that need
- *     a restart for another reason, because every other disruption waits for those. Racks in spec
- *     order, in each the highest ordinal first
+ * @param due the pods that need a restart, by rack in spec order and then highest ordinal first.
+ *     These are the outdated pods that cannot be updated while they run. Unready pods that need a
+ *     restart for another reason are included, because they block every other restart
  */
 record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<ObservedPod> due) {
 
   /**
-   * Leaves out surplus pods without data. A replacement could join the cluster and receive records
-   * just before its removal, and would leave no proof that its PVCs are unused.
+   * Finds the pods that need a restart. An empty pod that a scale-down will remove is left out.
+   * After a restart it could join the cluster and receive records just before its removal, and its
+   * PVCs would no longer be known to be unused.
    */
   static RollingRestartPlan of(SafetyContext safety) {
     ObservedCluster observed = safety.observed();
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
-    // Removing them needs a running node, so one of them has to start if there is no other pod.
+    // A scale-down needs a running node. If all pods are empty and due for removal, they are
+    // therefore not left out.
     boolean hasOtherPod = !safety.pods().values().stream().allMatch(PodFacts::isEmptySurplus);
     List<ObservedPod> due = new ArrayList<>();
     for (RackStatefulSet set : safety.topology().statefulSets()) {
@@ -83,9 +85,12 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Returns the first pod to repair: one that is down, then one that is unready, then one in a
-   * separate cluster, then one with a lost volume, then one that blocks a new cluster. A broken pod
-   * that is to be refilled is last, because it needs all others.
+   * Returns the first pod to repair, in this order:
+   *
+   * <ol> <li>a pod whose server is down; <li>a pod whose server does not serve; <li>a pod that has
+   * formed a separate cluster; <li>a pod whose local volume is lost; <li>a pod that keeps a new
+   * cluster from creating its other pods; <li>a broken pod that is to restart empty, because it
+   * needs all other pods to refill it. </ol>
    */
   Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
@@ -109,7 +114,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Requires a recorded node loss. In a cluster of two, the pod that stayed also looks isolated.
+   * Returns whether the pod has left and formed a separate cluster. It must be recorded as lost,
+   * because in a cluster of two the pod that stayed also looks isolated.
    */
   private boolean isIsolated(ObservedPod pod) {
     return safety.operatorState().disruption().lostNodes().containsKey(pod.name())
@@ -117,11 +123,14 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Returns the next batch. Pods that will be scaled down are skipped if possible. An up-to-date
-   * pod goes first and alone, because the outdated ones wait until it is Ready. Pods that lack a
-   * namespace follow, because another pod may hold its only replica so far. Next are pods that ran
-   * out of blocks, which can stall migrations and lack writes, and then pods that are not ready, so
-   * that a change that does not fix them affects no further pod.
+   * Returns the pods to restart next. Pods that will be scaled down are skipped if possible. The
+   * order is:
+   *
+   * <ol> <li>An unready pod that is up to date restarts alone, because the others wait until it is
+   * Ready. <li>Pods that lack an Aerospike namespace, because another pod may hold its only
+   * replica. <li>Pods that ran out of free storage blocks, because they can stall migrations and
+   * lack writes. <li>Unready pods, so that a change that does not fix them reaches no healthy pod.
+   * <li>All other pods. </ol>
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =
@@ -152,8 +161,9 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Every disruption of another pod waits for one that serves but fails its readiness probe, so its
-   * turn to be removed might never come.
+   * Returns whether a pod must be restarted although a scale-down will remove it. A pod that serves
+   * but fails its readiness probe blocks the restart or removal of every other pod. Unless it is
+   * the next to be removed, its turn might never come.
    */
   private boolean mustRestartBeforeRemoval(ObservedPod surplus) {
     RackTopology topology = safety.topology();
@@ -204,8 +214,9 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * The batch exceeds 1 only if requested, within the replication factor, and after one pod has
-   * succeeded. Pods are refilled one at a time.
+   * Returns how many pods may restart together. It is 1 unless the spec asks for more and one pod
+   * of the rack already runs the change. The replication factor limits it. Pods that restart with
+   * empty storage (a refill) always go one at a time.
    */
   private int batch(RackStatefulSet set) {
     int requested = observed.spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);

@@ -27,11 +27,12 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
     Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
-    // Ready pods get the new revision once the cluster has resumed.
+    // During a resume from hibernation, only broken pods are replaced. The others get the new
+    // revision afterwards.
     List<ObservedPod> next =
         context.resource().hasStoppedForHibernation() ? List.of() : rollout.next();
-    // An unready server that runs is not refilled, so one that is about to become Ready is left
-    // running.
+    // The pod is due to restart with empty storage (a refill), which a running server gets only if
+    // it is Ready. If the server is still starting, wait for it.
     if (broken
         .or(() -> next.stream().findFirst())
         .filter(pod -> PlannedRefills.isStarting(context.observed(), context.operatorState(), pod))

@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Verifies the record counts after a scale-down, and rolls it back if records are missing.
+ * Compares the record counts before and after a scale-down. If records are missing, the removed pod
+ * is restored with its PVC, which may hold their only replica.
  *
- * <p>The removed pod returns with its PVC, which may hold the only replica. If the counts match,
- * the other nodes get {@code tip-clear} and {@code services-alumni-reset}, or they would look for
- * the removed node forever. This policy runs before restarts, because each would otherwise wait for
- * the other.
+ * <p>If the counts match, the other Aerospike nodes get {@code tip-clear} and {@code
+ * services-alumni-reset}. Otherwise they would look for the removed node forever.
+ *
+ * <p>This policy runs before the restart policies, because a restart and the verification would
+ * otherwise wait for each other.
  */
 public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
 

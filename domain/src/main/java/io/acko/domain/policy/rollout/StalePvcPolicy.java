@@ -5,8 +5,8 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 
 /**
- * Reports a stale PVC that blocks a scale-up. The missing pod cannot report that itself, and the
- * cluster would otherwise look complete.
+ * Reports that a scale-up is blocked by a stale PVC, which an earlier pod left behind with outdated
+ * records. The new pod is not created, so without this report nothing would show the problem.
  */
 public final class StalePvcPolicy implements ReconcilePolicy {
 

@@ -8,9 +8,12 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackStatefulSet;
 
 /**
- * Removes a surplus pod that serves no requests before any other change: a pod that is Pending,
- * crashes, or cannot join a full cluster. Every other disruption would wait for it (ADR 0020). The
- * same applies to a surplus member that keeps a desired pod out of a full cluster.
+ * Moves a scale-down ahead of all other changes if a surplus pod is in their way. A surplus pod is
+ * one beyond the desired size of its rack.
+ *
+ * <p>A surplus pod is in the way if it does not serve, for example because it is Pending or
+ * crashes. Every other restart or removal would wait for it (ADR 0020). It is also in the way if
+ * the cluster has its maximum number of members, so that a desired pod cannot join.
  */
 public final class SurplusPodPolicy implements ReconcilePolicy {
 
@@ -26,7 +29,8 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
         .filter(
             set ->
                 goesFirst(context.observed(), set) || context.safety().displacedPod().isPresent())
-        // Later policies may have to clear the blocker, so they must not wait for it.
+        // If the removal is not safe, do not wait. A wait would block the later policies that may
+        // make it safe.
         .filter(set -> context.isSafe(LastPodRemoval.request(set)))
         .findFirst()
         .map(set -> LastPodRemoval.remove(context, set))
@@ -34,8 +38,9 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
   }
 
   /**
-   * A StatefulSet shrinks from the end, so a Pending pod is removed only after the later ones.
-   * Until then it could take the Kubernetes node of a restarted pod.
+   * Returns whether the last pod does not serve, or any surplus pod is unscheduled. The unscheduled
+   * pod could take the Kubernetes node of a restarted pod. A StatefulSet shrinks from the end, so
+   * the pods after it must be removed first.
    */
   private static boolean goesFirst(ObservedCluster observed, RackStatefulSet set) {
     return observed.pod(set.lastPod()).filter(pod -> pod.server().isServing()).isEmpty()

@@ -147,7 +147,12 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
         .toList();
   }
 
-  /** A container that restarts takes the replication factor, and only that, from the ConfigMap. */
+  /**
+   * Returns the run of the container for which the new configuration hash is valid. A container
+   * restart loses dynamic settings, so that is normally the current run. If only the replication
+   * factor changed, the earlier value stays, because a restarted container reads the factor from
+   * the ConfigMap.
+   */
   private static String runId(Target target) {
     ObservedPod.Containers containers = target.pod().containers();
     String earlier = containers.dynamicConfigRunId().orElse(ObservedPod.EVERY_RUN);

@@ -54,7 +54,11 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
         .orElseGet(applier::begin);
   }
 
-  /** A lower limit needs a stable cluster, because nodes store more than their share otherwise. */
+  /**
+   * Sets limits back on the running nodes after the user has reverted them in the spec. This waits
+   * for a stable cluster, because until then the nodes store more than usual and could exceed the
+   * lower limit.
+   */
   private static PolicyResult restoreRevertedLimits(ReconcileContext context) {
     List<RevertedLimit> limits = RevertedLimit.toRestore(context.observed(), context.now());
     if (limits.isEmpty() || !context.isStable()) {
@@ -72,7 +76,8 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
 
   private static Optional<PolicyResult> awaitAbsentPod(
       ReconcileContext context, DynamicConfigPlan plan) {
-    // A temporary value must be taken neither for the desired one nor for the one to roll back to.
+    // Pods change their migration settings temporarily to pause or speed up migrations. Such a
+    // value must not be mistaken for the new value, or recorded as the value to roll back to.
     if (plan.changesMigrationSpeed() && hasTemporarySettings(context)) {
       return Optional.of(
           PolicyResult.waitFor(
@@ -89,7 +94,11 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
     return plan.filter(desired -> desired.changeHash().equals(rollout.configHash())).isEmpty();
   }
 
-  /** Without an absent pod, the values of a hold come from an earlier spec, and do not end. */
+  /**
+   * Returns whether a node has temporarily changed its migration settings. Values that pause
+   * migrations count only while a member is absent. Otherwise they come from an earlier spec, and
+   * waiting for them would never end.
+   */
   private static boolean hasTemporarySettings(ReconcileContext context) {
     int members = context.safety().members().size();
     boolean hasAbsentMember = AbsentMembers.of(context.safety()).isPresent();

@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes the cutoff of an earlier eviction before pods are added. A new server would apply it to
- * the records that it receives, also to those that were written after that eviction (8.1.2).
+ * Prevents a scale-up from evicting records. When Aerospike evicts records, it remembers a cutoff
+ * time, and drops the records that expire before it. A new server would apply that cutoff to all
+ * records that it receives, even to those written after the eviction (8.1.2). The policy therefore
+ * resets the cutoff before pods are added.
  */
 public final class EvictionCutoffPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofSeconds(10);
@@ -47,7 +49,8 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Without the cutoff, a server that crashes loads the evicted records that its disk still has.
+   * Resets the cutoff, unless that is dangerous. Without the cutoff, a server that crashes reloads
+   * the evicted records that are still on its disk. If those would stop writes, the scale-up waits.
    */
   private static PolicyResult reset(ReconcileContext context, Assessment scaleUp, Usage breach) {
     String namespace = breach.namespace();
@@ -79,7 +82,10 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
     return new PolicyResult.Apply(List.of(reset), same, same);
   }
 
-  /** A namespace at its threshold may have a new cutoff at every read, until it has more nodes. */
+  /**
+   * Returns whether the namespace is evicting records now. It may then get a new cutoff after every
+   * reset, so the scale-up must not wait until the cutoff is gone.
+   */
   private static boolean isEvicting(ReconcileContext context, String namespace) {
     return CapacityFacts.of(context.safety())
         .map(

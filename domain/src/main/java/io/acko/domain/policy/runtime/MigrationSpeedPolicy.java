@@ -22,17 +22,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Speeds up the migrations that a planned change waits for (ADR 0096). Each pod restores its
- * settings when they end, or when its write queue grows.
+ * Speeds up migrations during a planned change, such as a rolling restart, which waits for them
+ * after each pod (ADR 0096). Each pod returns to its normal speed by itself when the migrations end
+ * or its disk write queue grows.
  */
 public final class MigrationSpeedPolicy implements ReconcilePolicy {
   /** With fewer records on each node, a migration ends within seconds anyway. */
   private static final long MIN_RECORDS = 10_000;
 
   /**
-   * A receiver writes its header synchronously for each partition, so a slow disk paces partitions
-   * of 256 KiB. Large ones fill the write queue within a second, before a pod can slow down
-   * (measured on 8.1.2).
+   * The largest size of one copy of a disk-based namespace for which the speed is raised
+   * automatically. It equals 256 KiB per partition. The receiving node makes one synchronous write
+   * per partition, which slows small partitions to the speed of the disk. Larger partitions fill
+   * the write queue within a second, before the pod can react (measured on 8.1.2).
    */
   private static final long MAX_PACED_COPY_BYTES = 1L << 30;
 
@@ -82,7 +84,11 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
     };
   }
 
-  /** What the others copy while a pod is away is dropped again, so only a refill waits for it. */
+  /**
+   * Returns whether a planned change waits for the current migrations. Normally that is so only
+   * once all pods are back, because copies made while a pod is away are dropped again. The
+   * exception is a refill, in which the pod waits for those copies before it empties its storage.
+   */
   private static boolean isAwaited(ReconcileContext context) {
     DisruptionState state = context.operatorState().disruption();
     List<String> members = context.safety().members();
@@ -92,7 +98,10 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
             .allMatch(node -> node.membership().size().is(members.size() - awaitingRefill));
   }
 
-  /** After a failure the servers may be overloaded already. */
+  /**
+   * Returns whether a planned change caused the migrations. Migrations after a failure are not sped
+   * up, because the servers may already be overloaded.
+   */
   private static boolean isPlanned(ReconcileContext context, DisruptionState state) {
     if (!state.lostNodes().isEmpty()) {
       return state.lostNodes().keySet().stream().allMatch(state::hasLeftAsPlanned);
@@ -119,7 +128,10 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
         .allMatch(statistics -> statistics.getOrDefault(ServiceStatistic.WRITE_QUEUE, 0L) == 0);
   }
 
-  /** A speed that was set by hand is the user's choice too. */
+  /**
+   * Returns whether the node has the default migration settings. Settings that the user changed by
+   * hand are left alone.
+   */
   private static boolean hasDefaultSpeed(AerospikeNodeInfo node) {
     RunningConfig config = node.service().config();
     return config.has(RunningConfig.SERVICE, MigrationRequest.THREADS, "1")

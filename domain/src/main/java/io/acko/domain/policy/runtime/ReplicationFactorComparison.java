@@ -61,7 +61,10 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
                                 >= factor.getValue()));
   }
 
-  /** An orphan answers commands but never becomes ready. */
+  /**
+   * Returns whether the server is an orphan: it answers commands, but could not join the cluster
+   * and never becomes ready.
+   */
   private boolean isOrphan(String pod) {
     return OrphanNodes.isOrphan(observed(), pod);
   }
@@ -123,8 +126,9 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
   }
 
   /**
-   * A node that counts more members than were queried may know one with a different factor. A
-   * recluster would then stall the whole cluster (server 8.1.2).
+   * Returns whether the node has no migrations, and counts exactly the members that the operator
+   * queried. A further member might have a different factor, and a recluster would then stall the
+   * whole cluster (server 8.1.2).
    */
   private boolean isStable(AerospikeNodeInfo node) {
     return node.membership().size().is(observed().servers().size())

@@ -33,11 +33,12 @@ import java.util.function.Function;
 /**
  * Sets a changed replication factor on all running Aerospike nodes before any pod starts with it.
  *
- * <p>Nodes with different factors admit no members and stop migrating until one of them leaves
- * (server 8.1.2). Even a scale-up from one node to two can cause that. No ConfigMap or StatefulSet
- * changes until every running node reports the new factor, regardless of {@code
- * enableDynamicConfigUpdate}. A node that was orphaned meanwhile is recreated once the factors are
- * equal.
+ * <p>If the nodes have different factors, the cluster admits no new members and stops migrating
+ * until one node leaves (server 8.1.2). Even a scale-up from one node to two can cause that. No
+ * ConfigMap or StatefulSet therefore changes until every running node reports the new factor,
+ * regardless of {@code enableDynamicConfigUpdate}.
+ *
+ * <p>If a node failed to join while the factors differed, its pod is recreated once they are equal.
  */
 public final class ReplicationFactorPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(5);
@@ -58,7 +59,8 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     }
 
     if (!others.isEmpty()) {
-      // Nodes with different factors cannot form a cluster, and without one they report no usage.
+      // The capacity check is skipped here, because it would wait forever. The nodes report their
+      // usage only in a cluster, and they cannot form one until their factors are equal.
       if (FormedCluster.allOf(context.observed()).isEmpty() && servers.addsNoReplicas()) {
         return setFactors(context, servers, others);
       }
@@ -76,7 +78,10 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
         SOON);
   }
 
-  /** Migrations do not stop at the stop-writes limit, and cannot finish on a full node. */
+  /**
+   * Returns a wait unless the new replicas are known to fit. Migrations ignore the stop-writes
+   * limit, so they would fill a node and never finish.
+   */
   private static Optional<PolicyResult> lackOfRoom(ReconcileContext context) {
     if (context.observed().servers().isEmpty()) {
       return Optional.empty();
@@ -137,8 +142,9 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Makes one node rejoin, which ends a stall and stops no server. The principal, which has the
-   * highest node ID, would not.
+   * Ends stalled migrations by making one node leave and rejoin the cluster, which stops no server.
+   * The node with the lowest ID is chosen, because this does not work with the principal node,
+   * which has the highest ID.
    */
   private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
     ObservedCluster observed = context.observed();

@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Holds back a spec whose sizes or limits leave too little room for the records. This comes before
- * the ConfigMaps and any dynamic change, because a pod that is recreated starts with them.
+ * Makes a spec wait if its storage sizes or limits leave too little room for the existing records.
+ * The check runs before the ConfigMaps or the running nodes change, because any recreated pod would
+ * start with the new values.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class CapacityGuardPolicy implements ReconcilePolicy {
@@ -45,7 +46,11 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     };
   }
 
-  /** A user may want to stop writes, so the annotation allows that too. Being a cache does not. */
+  /**
+   * Waits if the new limits would stop writes or evict records. The user can accept either outcome
+   * with {@code acko.io/allow-data-loss}. Listing a namespace as a cache does not allow its writes
+   * to stop.
+   */
   private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
     List<Assessment> racks = facts.ofLimits();
@@ -57,7 +62,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
                 Reason.USAGE_UNKNOWN, NOT_APPLIED + CapacityChecks.RECOUNTING, RECHECK);
           }
           List<String> names = List.of(breach.namespace());
-          // The annotation also covers an eviction in another rack.
+          // The annotation applies to all racks. If any rack would evict records, the hint must
+          // therefore warn of data loss.
           boolean evicts =
               racks.stream()
                   .anyMatch(
@@ -73,7 +79,10 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     return new PolicyResult.InSync();
   }
 
-  /** A cluster that does not serve may need the spec, so only what cannot be undone waits. */
+  /**
+   * Decides while the usage is unknown. The cluster may be down and need this spec to recover. The
+   * spec therefore waits only if it could evict records, which cannot be undone.
+   */
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
     List<String> names = evictingSooner(context);
     DataLossOverride consent = DataLossOverride.of(context.resource());

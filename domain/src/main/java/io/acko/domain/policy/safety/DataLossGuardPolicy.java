@@ -21,8 +21,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Blocks a spec that would lose data: one that removes a non-empty namespace, moves its storage
- * with one replica, or reverts larger or added files that a pod may use.
+ * Blocks a spec that would lose data in one of these ways:
+ *
+ * <ul> <li>It removes an Aerospike namespace that has records. <li>It moves the storage of a
+ * namespace that has only one replica. <li>It reverts an edit that added or enlarged data files,
+ * although a pod may already use them. </ul>
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it.
@@ -45,7 +48,10 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  /** Also with Refill: a pod that a drain or a user recreates keeps its files. */
+  /**
+   * Blocks the revert of added or enlarged data files. This also applies if the operator empties
+   * each pod that it restarts, because a pod that a drain or a user recreates keeps its files.
+   */
   private static Optional<PolicyResult> reverted(ReconcileContext context) {
     return RevertedStorage.find(context.observed(), context.operatorState().disruption())
         .flatMap(
@@ -74,7 +80,10 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .filter(name -> !desired.contains(name) && mayHaveRecords(context, name));
   }
 
-  /** A rack whose StatefulSet was deleted still has its records on its PVCs. */
+  /**
+   * Returns the namespaces and factors in the ConfigMap of each rack. A rack whose StatefulSet was
+   * deleted is included, because its PVCs still have records.
+   */
   private static Stream<ReplicationFactors> files(ReconcileContext context) {
     return Stream.concat(
             context.topology().statefulSets().stream().map(RackStatefulSet::id),
@@ -122,7 +131,11 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     return applied.isPresent() && names(applied.get()).contains(name);
   }
 
-  /** Omits a namespace whose records are lost in any restart: the change adds no risk for it. */
+  /**
+   * Returns the namespaces with one replica whose records the storage change would lose. A
+   * namespace that loses its records in any restart is omitted, because the change adds no risk for
+   * it.
+   */
   private static Stream<String> movedWithOneReplica(ReconcileContext context) {
     ClusterSpec spec = context.spec();
     Optional<ClusterSpec> applied = context.resource().appliedSpec();

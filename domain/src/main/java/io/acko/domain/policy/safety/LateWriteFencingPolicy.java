@@ -20,11 +20,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Fences a cancelled disruption by bumping the {@code resourceVersion} of its targets.
+ * Makes sure that a cancelled restart or removal of a pod cannot still happen.
  *
- * <p>The write that starts a disruption can be delayed indefinitely, in a frozen process or a
- * timed-out request, and the API server checks only its version precondition, not the lease.
- * Without fencing, it could delete a pod while the next leader is disrupting another one (ADR
+ * <p>The request that deletes a pod can be delayed indefinitely, for example in a frozen operator
+ * process. The API server does not check whether the sender is still the leader. The request could
+ * therefore delete one pod while the next leader is restarting another.
+ *
+ * <p>The policy annotates the targets of the cancelled disruption. That changes their {@code
+ * resourceVersion}, so the delayed request fails its precondition. This is called fencing (ADR
  * 0047).
  */
 public final class LateWriteFencingPolicy implements ReconcilePolicy {
@@ -49,7 +52,8 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
   }
 
   /**
-   * A repair may start by deleting the PVCs of its pod, and an ordered scale-down delete its pod.
+   * Returns the objects to fence. Besides the usual targets, these are the PVCs of a repair and the
+   * pod of an {@code OrderedReady} scale-down, because the operator may delete those directly.
    */
   private static Stream<ObjectRef> named(Disruption cancelled, ObservedCluster observed) {
     Stream<ObjectRef> pvcs =

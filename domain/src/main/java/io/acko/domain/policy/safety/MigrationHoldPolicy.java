@@ -17,7 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Tells the pods whether to hold migrations when one of them leaves (ADR 0096). */
+/**
+ * Annotates the pods with whether they must hold migrations when one of them leaves (ADR 0096).
+ *
+ * <p>When a pod leaves, the other Aerospike nodes normally copy its records to restore the
+ * replication factor. If the copies would not fit, the nodes pause migrations while the pod is
+ * away. That pause is called a hold.
+ */
 public final class MigrationHoldPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
@@ -38,9 +44,9 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
   }
 
   /**
-   * A server that restarts during a hold starts without it. It cannot exchange partitions with the
-   * nodes that hold, but two such servers would begin the copy. A deadline would start again with
-   * the request, so a hold that has one is not renewed.
+   * Requests the hold again from servers that have restarted during it, and so have forgotten it.
+   * Two such servers would start to copy records between them. A hold with a deadline is not
+   * renewed, because the request would restart the deadline.
    */
   private static List<WriteStep> renew(ReconcileContext context, AbsentMembers absent) {
     DisruptionState history = context.operatorState().disruption();
@@ -61,7 +67,10 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
                 && node.migrationRequest().isEmpty());
   }
 
-  /** A pod's copy of the ConfigMap can be a minute old, so only the annotation proves a hold. */
+  /**
+   * Returns whether the pod already has the desired setting. A pod's copy of the ConfigMap can be a
+   * minute old, so a hold counts only if it is in the pod's annotation.
+   */
   private static boolean has(ObservedCluster observed, ObservedPod pod, Duration deadline) {
     return pod.migrationHold()
         .map(deadline::equals)

@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Manages the PDB, which allows evictions only while the cluster is stable and they lose no data,
- * and that of a broken pod once the others hold every record.
+ * Manages the PDB, so that a node drain cannot lose data.
  *
- * <p>Kubernetes counts ready pods, and a pod is ready while it still receives migrations, so a
- * fixed PDB would let a second drain remove the last replica. A whole rolling restart costs two
- * writes. A plain pod deletion bypasses the PDB.
+ * <p>A pod can be ready while it is still receiving records, so a fixed PDB would let a second
+ * drain remove the last replica. The operator therefore opens the PDB (allows evictions) only while
+ * the cluster is stable and an eviction loses no data. Otherwise it closes the PDB. A broken pod
+ * may still be evicted once the other pods hold every record.
+ *
+ * <p>A whole rolling restart costs two writes of the PDB. A plain pod deletion bypasses it.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class PdbPolicy implements ReconcilePolicy {
@@ -47,7 +49,8 @@ public final class PdbPolicy implements ReconcilePolicy {
     }
     List<WriteStep> steps =
         context.apply(manifest(context, budget, maxUnavailable(context.observed())));
-    // The pods must never be without a PDB, so ACKO's are deleted only once ours is observed.
+    // The pods must never be without a PDB. The Go operator's per-rack PDBs are therefore deleted
+    // only once the cluster-wide PDB is observed.
     if (steps.isEmpty() && budget.filter(pdb -> !pdb.terminating()).isPresent()) {
       steps =
           rackPdbs(context)
@@ -58,7 +61,8 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Protects existing pods, one eviction at a time. No PDB is deleted, and none is added to ACKO's.
+   * Without any valid spec, keeps a PDB that allows at most one eviction. No PDB is deleted, and
+   * none is created while the Go operator's PDBs exist.
    */
   private static PolicyResult withoutValidSpec(
       ReconcileContext context, Optional<ObservedObject> budget) {
@@ -72,7 +76,10 @@ public final class PdbPolicy implements ReconcilePolicy {
         : new PolicyResult.InSync();
   }
 
-  /** ACKO's per-rack PDBs. Kubernetes does not evict a pod that two PDBs select. */
+  /**
+   * Returns the per-rack PDBs of the Go operator. They must be replaced, because Kubernetes does
+   * not evict a pod that two PDBs select.
+   */
   private static Stream<ObservedObject> rackPdbs(ReconcileContext context) {
     return context.observed().objects().keySet().stream()
         .filter(context.names()::isRackPdb)
@@ -83,7 +90,10 @@ public final class PdbPolicy implements ReconcilePolicy {
     return budget.terminating() ? Stream.empty() : Stream.of(WriteStep.Delete.of(budget, reason));
   }
 
-  /** Keeps a pending disruption that is awaiting confirmation. */
+  /**
+   * Returns the steps together with the current operator state. Without the state, this reconcile
+   * would cancel a disruption that is recorded but has not started.
+   */
   private static PolicyResult kept(ReconcileContext context, List<WriteStep> steps) {
     return steps.isEmpty() || context.operatorState().journal().current().isEmpty()
         ? PolicyResult.of(steps)
@@ -103,10 +113,12 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Uses {@code minAvailable} if evictions can empty a rack. Kubernetes subtracts {@code
-   * maxUnavailable} from the replicas of only those StatefulSets that have a pod, so it would allow
-   * the next eviction until the pod is created again (ADR 0027). A fixed minimum would allow more
-   * evictions after a scale-up, so it is closed before one.
+   * Builds the PDB. It normally uses {@code maxUnavailable}, but uses {@code minAvailable} if
+   * evictions can remove all pods of a rack. Kubernetes ignores a StatefulSet without pods when it
+   * evaluates {@code maxUnavailable}, and would allow another eviction too early (ADR 0027).
+   *
+   * <p>With {@code minAvailable}, each added pod allows one more eviction, so the PDB is closed
+   * before a scale-up.
    */
   private static Manifest manifest(
       ReconcileContext context, Optional<ObservedObject> budget, JsonValue requested) {
@@ -128,8 +140,9 @@ public final class PdbPolicy implements ReconcilePolicy {
     if (!hasMin && racks.stream().noneMatch(rack -> rack > 0 && rack <= evictions && rack < pods)) {
       return PdbManifest.of(context.resource(), maxUnavailable);
     }
-    // A PDB cannot have both fields, and an apply removes only one that no other manager owns.
-    // Changing its value to 0% first makes the operator the only owner.
+    // A PDB cannot have both minAvailable and maxUnavailable, and an apply cannot remove a field
+    // that another manager also owns. The operator first sets maxUnavailable to 0%, which makes it
+    // the only owner.
     return evictions > 0 && (hasMin || budget.stream().allMatch(PdbPolicy::isClosed))
         ? PdbManifest.withMinAvailable(context.resource(), Math.max(0, pods - evictions))
         : PdbManifest.blocking(context.resource(), existing);

@@ -84,8 +84,8 @@ public final class RoomReduction {
   }
 
   /**
-   * Returns the limits that the spec brings closer than both the earlier and the applied spec do,
-   * unless the user has accepted their outcome.
+   * Returns the limits that are tighter in the current spec than in both the earlier and the
+   * applied spec. A limit is omitted if the user has accepted the consequence of reaching it.
    */
   static List<Usage> since(ClusterSpec earlier, ReconcileContext context) {
     Optional<ClusterSpec> applied = context.resource().appliedSpec();
@@ -107,9 +107,9 @@ public final class RoomReduction {
   }
 
   /**
-   * A cluster may become stable only through the edit, for example because a pod cannot be
-   * scheduled with its old memory, or because a hold needs a further pod. Waiting would block that
-   * cure, so the forecast alone decides.
+   * Returns whether the cluster may need this edit to become stable, for example because a pod
+   * cannot be scheduled with its old memory request. Waiting for stability would then never end, so
+   * only the capacity forecast decides.
    */
   private static boolean mayNeedSpec(ReconcileContext context, ClusterSpec earlier) {
     return context.spec().size() > earlier.size()
@@ -120,7 +120,8 @@ public final class RoomReduction {
   }
 
   /**
-   * The operator can stop after it has set a new factor on some nodes. The others must get it too.
+   * Returns whether some nodes already have a new replication factor, for example because the
+   * operator crashed halfway. The other nodes must then get it too.
    */
   private static boolean isChangingFactors(ReconcileContext context, ClusterSpec earlier) {
     ReplicationFactors accepted = ReplicationFactors.of(earlier);

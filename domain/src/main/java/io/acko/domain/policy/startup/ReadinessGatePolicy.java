@@ -11,13 +11,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Sets the readiness gate condition of pods that have joined the majority cluster and received
- * their data. A new pod does not wait for it, but its readiness probe fails once it is cleared.
+ * Uses the readiness gate to keep clients away from an Aerospike node that is cut off from the
+ * cluster. Such a node looks healthy, but its clients read nothing and their writes are discarded
+ * later.
  *
- * <p>An isolated node passes every probe, but its clients read nothing and their writes are
- * discarded later. The condition is cleared only for a node known to be outside the majority, never
- * for migrations or missing responses, which could empty the Service of a healthy database. This
- * policy also runs while the cluster is paused or the circuit breaker is open.
+ * <p>The policy sets the gate's condition once a pod has joined the majority of the nodes and
+ * received its data. A new pod can become ready before that, but its readiness probe fails once the
+ * condition is false.
+ *
+ * <p>The condition becomes false only if the node is known to be outside the majority. Migrations
+ * or missing responses are not enough, because they could empty the Service of a healthy database.
+ * The policy also runs while the cluster is paused or the circuit breaker is open.
  */
 public final class ReadinessGatePolicy implements ReconcilePolicy {
   /** The reason that ACKO uses. */
@@ -55,8 +59,9 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
   }
 
   /**
-   * Required only to set the condition. In later migrations, the other nodes serve the missing
-   * data. They also do during a hold, which can last for days.
+   * Returns whether the node has finished its migrations. This is required only to set the
+   * condition, and not to keep it, because the other nodes serve the missing data. It is not
+   * required while migrations are held (paused), which can last for days.
    */
   private static boolean hasItsRecords(ObservedMigrations migrations) {
     return migrations.allowed().is(true)

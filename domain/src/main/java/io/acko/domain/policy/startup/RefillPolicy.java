@@ -22,12 +22,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Tells the init container of a new pod whether to empty its storage (ADR 0073).
+ * Instructs the init container of a recreated pod to empty its storage or to keep it (ADR 0073).
  *
- * <p>Only the pod that the stored status names as the replacement is authorized. The authorization
- * names the cluster that the other nodes have formed without it, and the init container verifies
- * that cluster again before it empties anything. A stale or delayed authorization is therefore
- * harmless.
+ * <p>A server that starts from its old storage can bring deleted records back. A refill prevents
+ * that: the pod starts empty and gets its records from the other replicas.
+ *
+ * <p>Only the pod that the stored status names as the replacement is authorized to empty its
+ * storage. The authorization identifies the cluster that the other nodes have formed without the
+ * pod. The init container verifies that cluster before it empties anything, so a stale or delayed
+ * authorization is harmless.
  */
 public final class RefillPolicy implements ReconcilePolicy {
 
@@ -60,7 +63,8 @@ public final class RefillPolicy implements ReconcilePolicy {
       return refillOf(context.observed().storedState(), pod)
           .flatMap(stored -> authorization(context.observed(), stored));
     }
-    // An authorization outlasts a lost status, because the init container verifies it.
+    // If the status was lost, an existing authorization is left in place. That is safe, because the
+    // init container verifies it.
     boolean keeps =
         container.isAuthorized()
             ? own.isPresent() || !context.spec().requestsRefill()
@@ -72,7 +76,11 @@ public final class RefillPolicy implements ReconcilePolicy {
     return state.disruption().refill().filter(refill -> refill.isFor(pod.uid()));
   }
 
-  /** The pod's copy of the ConfigMap keeps a removed key until the kubelet's next sync. */
+  /**
+   * Returns whether the init container may be waiting for a command. It can be waiting even if the
+   * ConfigMap no longer announces a refill, because the kubelet updates the pod's copy with a
+   * delay.
+   */
   private static boolean mayWaitForCommand(ReconcileContext context, ObservedPod pod) {
     return context.observed().storedState().disruption().lastStable().isPresent()
         || context.observed().configMapEntry(pod.rack(), StartupFiles.REFILL_DUE).isPresent();
@@ -123,7 +131,10 @@ public final class RefillPolicy implements ReconcilePolicy {
                 .collect(Collectors.joining(" "))));
   }
 
-  /** Without its uptime, a restart of the node would have gone unnoticed. */
+  /**
+   * Returns whether the node reports this cluster size, its replication factors and its uptime. The
+   * uptime is required because a restart of the node would otherwise go unnoticed.
+   */
   private static boolean isMemberOf(AerospikeNodeInfo node, int size) {
     return node.membership().size().is(size)
         && node.host().uptime().known().isPresent()

@@ -29,17 +29,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code initMethod} once on a new volume and {@code wipeMethod} once on a reused one, and
- * then lets the server start.
+ * Erases a volume once before its first use, and then lets the server start. A new volume is erased
+ * with {@code initMethod}, and a reused one with {@code wipeMethod}. The Go operator, in contrast,
+ * erases volumes at every pod start (F060).
  *
- * <p>Before a pod gets any command, its UID is written to each of its PVCs with a UID and version
- * precondition. It may start only when all of them are marked as in use. A stale cache, a crash or
- * a second operator therefore results in a rejected write or a volume that is not erased. A PVC
- * with a missing or unreadable state may hold data and is never erased. ACKO erases volumes at
- * every pod start (F060).
+ * <p>The pod's init container waits for a command from the operator. Before sending one, the
+ * operator writes the pod's UID to each of its PVCs, with a UID and version precondition. The
+ * server may start only when all PVCs are marked as in use. After a stale read, a crash or a race
+ * with a second operator, the worst result is thus a rejected write or a volume that is not erased.
+ * A PVC whose state is missing or unreadable may hold data, and is never erased.
  *
- * <p>A pod in {@link InitializedPods} can also start without a command. If its PVC was replaced,
- * the state may therefore miss a start, and the script is told to keep a used volume (ADR 0069).
+ * <p>A pod in {@link InitializedPods} can also start while the operator is down. A replaced PVC of
+ * such a pod may therefore hold data although it is marked as new. In that case the command makes
+ * the script keep the volume if it has been used (ADR 0069).
  */
 public final class VolumeInitPolicy implements ReconcilePolicy {
 
@@ -100,8 +102,9 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
   }
 
   /**
-   * A pod waits for the operator before it starts without it, so none can have done that between
-   * the creation of the PVC and a pod that followed at once.
+   * Returns whether the pod was created so soon after the PVC that it must be the PVC's first user.
+   * An earlier pod could have started on its own only after waiting longer than that for the
+   * operator.
    */
   private static boolean isFirstPod(Pvc pvc, ObservedPod pod) {
     Duration margin = StartupFiles.OPERATOR_TIMEOUT.dividedBy(2);

@@ -8,7 +8,8 @@ import io.acko.domain.state.storage.VolumeInitState;
 import java.util.Optional;
 
 /**
- * The state machine that hands one volume to one pod.
+ * Decides whether one volume must be erased before a pod uses it. The state is stored on the PVC,
+ * and goes from pending, through in progress (being erased), to in use.
  *
  * @param init the method for a new volume
  * @param wipe the method for a volume that a previous pod used
@@ -57,7 +58,10 @@ record VolumeInitStateMachine(
     };
   }
 
-  /** If the markers differ, other pods may have used the volume without recording it. */
+  /**
+   * Returns the first state for a waiting pod. The volume is erased only if the PVC and the pod
+   * have the same marker. Otherwise other pods may have used the volume without recording it.
+   */
   private VolumeInitState begun(
       VolumeInitState.Task task, String marker, Uid pod, ObservedVolumeInit volumeInit) {
     return marker.equals(volumeInit.marker()) && method(task) != VolumeInitMethod.NONE
@@ -82,7 +86,10 @@ record VolumeInitStateMachine(
         : VolumeInitMethod.NONE;
   }
 
-  /** Returns whether the script must keep a volume that was used. The user approved a wipe. */
+  /**
+   * Returns whether the script must skip the erasing if it finds that the volume was used. This
+   * never applies to a wipe, because the user has approved erasing that data.
+   */
   boolean keepsUsedVolume() {
     return mayHaveStarted
         && state instanceof VolumeInitState.InProgress(VolumeInitState.Task task, String _, Uid _)
