@@ -13,8 +13,9 @@ import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.spec.ClusterKey;
 
 /**
- * Fills the unset fields of a cluster's spec from its template. It first adds what the cluster's
- * objects record: its defaults, and the parts of a lost status.
+ * Completes an observed cluster before it is reconciled. First, it reads back what the operator has
+ * recorded on the cluster's objects: the defaults that the cluster uses, and parts of the status if
+ * that was lost. Then it fills the unset fields of the spec from the cluster's template.
  */
 public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();

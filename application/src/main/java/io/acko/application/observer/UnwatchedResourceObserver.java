@@ -34,7 +34,8 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
                 new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster)), cluster),
             cluster);
     if (!cluster.pods().isEmpty()) {
-      // The status names a second PDB, which would block the eviction of these pods.
+      // Read all PDBs, so that the status can report a second one that selects these pods and
+      // blocks their eviction.
       query = query.withSelectorsOf(ObjectKind.POD_DISRUPTION_BUDGET);
     }
     query = Preflight.addTo(query, cluster);

@@ -41,7 +41,7 @@ public final class ChangeRiskAnalyzer {
         impact -> impact.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
     List<NamespaceDurability> now = storageOf(before);
     for (NamespaceDurability data : now) {
-      // Running nodes get a higher factor before any of them stops.
+      // If the change raises the replication factor, the running nodes get it before any pod stops.
       boolean getsReplicas =
           before.size() > 1 && storageOf(desired).stream().anyMatch(data::hasFewerReplicasThan);
       if (data.replicas() == 1 && !getsReplicas) {
@@ -59,7 +59,8 @@ public final class ChangeRiskAnalyzer {
     }
     hibernation(select(pods, PodImpact.Action.HIBERNATE));
     ServerConfig.minClusterSize(desired).ifPresent(this::lowerMinimum);
-    // The running pods keep their policy until this change has restarted them.
+    // The running pods keep their old conflict-resolution-policy until they restart, so both specs
+    // are checked.
     boolean restarts = !select(pods, PodImpact.Action.RESTART).isEmpty();
     (restarts ? Stream.of(before, desired) : Stream.of(desired))
         .filter(spec -> spec.size() > 1)
@@ -68,7 +69,10 @@ public final class ChangeRiskAnalyzer {
     return List.copyOf(found);
   }
 
-  /** This edit restarts no pod, but it lets an incomplete cluster serve. */
+  /**
+   * Adds the risk of lowering min-cluster-size. That restarts no pod, but lets the cluster serve
+   * while records are missing.
+   */
   private void lowerMinimum(int minimum) {
     int present =
         ServerConfig.minClusterSize(before)

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The configuration change for the pods of one rack that currently run the same configuration.
+ * How the configuration changes for a group of pods. The pods are in one rack and currently run the
+ * same configuration.
  *
  * @param running their configuration and its difference from the desired one; empty if it matches
  *     neither the stored spec nor one that the status records
@@ -60,7 +61,10 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
     return all;
   }
 
-  /** The operator no longer knows this configuration after the update, so it restarts the pod. */
+  /**
+   * Handles a pod whose configuration is known only from the stored spec. The edit overwrites that
+   * spec, so the operator cannot compute a dynamic change and restarts the pod.
+   */
   private static Optional<ConfigUpdate> fromStoredSpec(
       ClusterResource stored, ObservedPod pod, ClusterSpec desired, ServerConfig next) {
     return stored

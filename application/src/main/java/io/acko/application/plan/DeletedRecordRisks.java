@@ -12,7 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the namespaces in which a change can bring deleted records back. */
+/**
+ * Finds the namespaces in which a change can bring deleted records back.
+ *
+ * <p>A starting Aerospike server rebuilds its index from storage, and can load deleted records that
+ * were not overwritten yet. A refill prevents that by restarting the pod with empty storage.
+ */
 public final class DeletedRecordRisks {
   private DeletedRecordRisks() {}
 
@@ -47,7 +52,8 @@ public final class DeletedRecordRisks {
     }
     List<String> kept = PlannedRefills.prevented(cluster, now);
     if (!kept.isEmpty()) {
-      // The ID of a change differs between a simulated and a real cluster.
+      // The command that allows data loss is omitted in a simulation, because its change ID would
+      // not be valid for the real cluster.
       return risks(
           kept,
           "lacks the pods or the room for all replicas during a refill, so the pods keep their storage and deleted records can return. Add a pod first. If you force the refill instead, a crash during it can lose records"

@@ -2,11 +2,14 @@ package io.acko.application.plan;
 
 /** The result of a preview, from best to worst. If several apply, the worst one counts. */
 public enum PlanVerdict {
-  /** The operator would apply the change without a person, and no risk of data loss was found. */
+  /**
+   * The operator would apply the change without further user action, and no risk of data loss was
+   * found.
+   */
   WOULD_PROCEED,
-  /** The result depends on a usage that is not known. */
+  /** The result depends on how much data the cluster stores, and that is not known. */
   UNKNOWN,
-  /** The operator would wait for a person. */
+  /** The operator would wait for the user to act. */
   WOULD_WAIT,
   /** The change could lose data, with or without a wait for consent. */
   COULD_LOSE_DATA,

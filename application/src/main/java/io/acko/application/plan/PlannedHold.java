@@ -15,7 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A restart during which the other nodes hold migrations (ADR 0096).
+ * Predicts a hold during the restart of a pod. When a pod leaves, the other Aerospike nodes
+ * normally copy its records. If the copies would not fit, the nodes hold (pause) migrations until
+ * the pod is back, and its records have one running copy fewer (ADR 0096).
  *
  * @param deadline how long after the pod has left the copying begins anyway; empty if the spec sets
  *     no {@code maxMigrationHold}

@@ -3,8 +3,8 @@ package io.acko.application.plan;
 import java.util.List;
 
 /**
- * The effect of a change on one pod. A pod that changes before a hibernation or after a resume has
- * two, in that order.
+ * The effect of a change on one pod. A pod can have two effects in sequence: for example, it is
+ * restarted and then stopped for hibernation.
  *
  * @param why the reasons, one clause each
  */

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Determines the effect of a spec on a cluster that first resumes as it stopped. */
+/**
+ * Previews a spec change for a hibernated cluster. The cluster first resumes with the spec with
+ * which it stopped, and the change is applied afterwards.
+ */
 public final class ResumeImpact {
   private static final String LATER = "after the resume, ";
 

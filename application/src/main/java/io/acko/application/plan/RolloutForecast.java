@@ -12,13 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What the operator would meet during a whole change.
+ * A forecast for all steps of a spec change: how full the Aerospike nodes would get, where the
+ * operator would wait, and what could go wrong.
  *
  * @param steps the capacity at each step, in order; empty if the change does not depend on the
  *     usage
- * @param waits what the operator would need a person for, once per reason
- * @param risks the evictions and rejected writes that follow from the steps
- * @param holds the restarts during which migrations are held, in order
+ * @param waits the waits that need user action, one per reason
+ * @param risks the record evictions and rejected writes that the steps would cause
+ * @param holds the restarts during which the other nodes hold (pause) migrations for lack of room,
+ *     in order
  */
 public record RolloutForecast(
     Reading<List<Assessment>> steps,
@@ -41,7 +43,10 @@ public record RolloutForecast(
     return holds.stream().findFirst().flatMap(PlannedHold::deadline);
   }
 
-  /** Returns whether a copy that a hold prevents would stop writes. */
+  /**
+   * Returns whether writes would stop if the nodes copied an absent pod's records instead of
+   * holding migrations.
+   */
   public boolean heldCopyStopsWrites() {
     return !stopWritesBreaches(Assessment::isHeld).isEmpty();
   }

@@ -23,8 +23,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the capacity, the waits and the evictions of a change. The operator's next reconciles say
- * whether it accepts the spec, and {@link RolloutWalk} covers the later steps.
+ * Builds the {@link RolloutForecast} for {@code acko plan}. The first reconciles with the proposed
+ * spec show whether the operator would accept it. {@link RolloutWalk} then predicts the later
+ * steps, such as each pod's restart.
  */
 public final class RolloutForecaster {
   private final List<ReconcileDecision> decisions;
@@ -83,7 +84,10 @@ public final class RolloutForecaster {
         walk.holds());
   }
 
-  /** The operator may reach a node that this process does not, and then sees other figures. */
+  /**
+   * Returns the current usage. It is unknown if a serving node does not respond to this process,
+   * because the operator may reach that node and decide on different figures.
+   */
   private Reading<ClusterCapacity> measure() {
     if (resumesFirst()) {
       return new Reading.Unknown<>(
@@ -133,12 +137,19 @@ public final class RolloutForecaster {
     };
   }
 
-  /** A reconcile also reports a removal that does not fit yet, but will after the earlier steps. */
+  /**
+   * Returns whether {@link RolloutWalk} decides about this wait instead. For example, the first
+   * reconcile may find no room for a pod's removal, although earlier steps of the change will make
+   * room.
+   */
   private boolean isJudgedLater(Problem wait) {
     return LaterDisruption.judges(wait.reason()) && wait.subjects().stream().anyMatch(this::stops);
   }
 
-  /** No pod is stopped while another one fails, and the change repairs only those that it stops. */
+  /**
+   * Returns the failing pods that would block the change. No healthy pod is stopped while another
+   * pod fails. A failing pod that the change itself replaces is not included.
+   */
   private List<Problem> failingPods() {
     if (pods.stream().noneMatch(pod -> pod.stops() && context.isServing(pod.pod()))) {
       return List.of();
@@ -189,7 +200,8 @@ public final class RolloutForecaster {
   }
 
   /**
-   * An eviction is guarded if the operator leaves the spec unapplied while records would be lost.
+   * Classifies a record eviction. {@code isGuarded} means that the operator would not apply the
+   * spec until the user allows the loss.
    */
   private ChangeRisk.Type evictionType(String namespace, boolean isGuarded) {
     return isGuarded && !context.dataLossOverride().covers(namespace)

@@ -28,8 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Goes through a change in the order of the reconcile pipeline. Each step starts from the capacity
- * that the earlier ones leave, and is judged by the operator's own checks.
+ * Simulates a spec change step by step for {@code acko plan}, in the order in which the operator
+ * would carry it out. Each step, such as a pod's restart, starts from the usage that the earlier
+ * steps leave. The operator's own safety checks decide whether the step would wait.
  */
 final class RolloutWalk {
   private final SafetyContext context;
@@ -40,7 +41,9 @@ final class RolloutWalk {
   private final List<PlannedHold> holds = new ArrayList<>();
   private Optional<ClusterCapacity> capacity;
 
-  /** Without a capacity, only the checks that need none are run. */
+  /**
+   * Creates the simulation. If the capacity is unknown, the checks that depend on it are skipped.
+   */
   RolloutWalk(SafetyContext context, List<PodImpact> pods, Optional<ClusterCapacity> capacity) {
     this.context = context;
     this.pods = pods;
@@ -114,7 +117,8 @@ final class RolloutWalk {
         cluster
             .with(cluster.layout().withMore(added).with(added, this::created))
             .starting(added, node -> node.restarted(List.of()));
-    // The operator removes an eviction cutoff first, or its next reconcile reports why it waits.
+    // A new server would repeat an earlier record eviction, so the operator resets that eviction's
+    // cutoff before a scale-up. If it cannot, the first reconcile already reports a wait.
     for (Usage breach : step.breaches()) {
       if (breach.limit() == Limit.EVICTION_CUTOFF
           && !context.dataLossOverride().covers(breach.namespace())) {
@@ -149,7 +153,10 @@ final class RolloutWalk {
     return changed;
   }
 
-  /** The operator shrinks a batch until it fits, so single pods decide whether it waits. */
+  /**
+   * Simulates the restart of one pod. Batches need no simulation, because the operator shrinks a
+   * batch that does not fit, down to a single pod.
+   */
   private void restart(String pod) {
     boolean followsUpdatedPod =
         !restarts().getFirst().equals(pod) || !pods(PodImpact.Action.CREATE).isEmpty();

@@ -80,7 +80,8 @@ public final class ReconcileLoop extends WorkLoop<ClusterKey> {
   @Override
   void start(ClusterKey key) {
     polls.remove(key);
-    // Read here, because the executor cannot see a reconcile that waits for this lock.
+    // Read the memory here and not in the task. A task that waited for this lock would be invisible
+    // to the executor's check for saturation.
     ReconcileMemory memory = memoryOf(key);
     executor.start(key, () -> ended(key, reconcile.run(key, memory)));
   }

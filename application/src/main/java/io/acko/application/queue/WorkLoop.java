@@ -26,7 +26,7 @@ public abstract sealed class WorkLoop<K extends Comparable<K>> permits Reconcile
   /** Passes a reconcile to the executor. It must end with a call of {@link #requeue}. */
   abstract void start(K key);
 
-  /** Starts the work between reconciles that is due, and returns when there is more. */
+  /** Starts the polls that are due between reconciles, and returns when the next ones are due. */
   Requeue startPolls(Instant now) {
     return Requeue.ON_CHANGE;
   }

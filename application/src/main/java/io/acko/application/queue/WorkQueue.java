@@ -156,7 +156,7 @@ final class WorkQueue<K extends Comparable<K>> {
 
   /**
    * Returns when the loop must call {@link #startDue} again, or {@code other} if that is earlier.
-   * What is due now waits for the executor.
+   * If a resource is already due, the executor was saturated, and the loop tries again shortly.
    */
   Optional<Instant> wakeUp(Requeue other, Instant now) {
     Instant limit = now.plus(MAX_TIMER);

@@ -42,9 +42,10 @@ final class DryRun {
   }
 
   /**
-   * Returns the steps that must not run after permanent rejections. These are the rejected objects
-   * and those written for them: a recreated pod would start with the new ConfigMap although its
-   * StatefulSet was rejected.
+   * Returns the steps that must not run after permanent rejections: the rejected objects, and the
+   * objects that they depend on. For example, if a StatefulSet is rejected, its ConfigMap is not
+   * written either. Otherwise a recreated pod would combine the new configuration with the old pod
+   * template.
    */
   static List<WriteStep> excluded(ReconcilePlan plan, List<IoResponse.Rejection> rejections) {
     List<ObjectRef> refs =
@@ -65,8 +66,9 @@ final class DryRun {
   }
 
   /**
-   * Returns whether a StatefulSet cannot be written and the rest of the plan must not run either.
-   * It would leave a partly created cluster, or protect the pods according to the rejected spec.
+   * Returns whether the whole plan must be dropped because a StatefulSet cannot be written. In a
+   * new cluster, the other steps would leave it partly created. In an existing cluster, steps such
+   * as the PDB update would follow the rejected spec.
    */
   static boolean invalidatesPlan(ReconcileDecision decision, List<WriteStep> excluded) {
     List<PlannedStep> steps = decision.plan().planned();
@@ -100,8 +102,8 @@ final class DryRun {
   }
 
   /**
-   * Returns what admission has refused of the preflight pods, by the name of the pod. It may admit
-   * the pod in another size.
+   * Returns why admission refused each preflight pod (a pod that tests a change), by pod name. The
+   * planner can then try a pod with other resource requests.
    */
   static Map<String, Failure> preflightRejections(List<IoResponse.Rejection> rejections) {
     return rejections.stream()

@@ -4,7 +4,10 @@ import io.acko.application.port.runtime.ReconcileListener;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.StepOutcome;
 
-/** Classifies a bug in the operator. It is transient, because its cause is unknown. */
+/**
+ * Turns an unexpected exception in the operator into a failure. The failure counts as transient,
+ * because its cause is unknown.
+ */
 public final class InternalFailureMapper {
   private InternalFailureMapper() {}
 

@@ -21,8 +21,8 @@ import java.util.SortedMap;
  */
 public final class NodePoll {
   /**
-   * A change is reported within 15 s even if three requests time out: in the previous reconcile, in
-   * the poll, and in the reconcile that the poll starts.
+   * The time between polls. With it, a change is reported within 15 s even if three requests time
+   * out: in the previous reconcile, in the poll, and in the reconcile that the poll starts.
    */
   public static final Duration INTERVAL = Duration.ofSeconds(8);
 
@@ -53,7 +53,8 @@ public final class NodePoll {
   public boolean detectsChange(AerospikeInfoReader reader) {
     ObservedCluster now =
         observed.withNodes(reader.read(observed.queriedServers(), ReconcileTimeouts.NODE_REQUEST));
-    // The periodic reconcile ends the faults that time alone ends.
+    // Compare at the time of the last reconcile. A fault that merely expires is left to the
+    // periodic reconcile.
     ServiceState service = observed.aerospike().service();
     return !summary(now.withServiceSince(service, service.at()), reported).equals(summary);
   }
@@ -69,7 +70,8 @@ public final class NodePoll {
                         .map(AerospikeNodeInfo::membership)
                         .map(one -> List.of(one.key().known(), one.integrity().known())))
             .toList(),
-        // Stop-writes for another cause hides this in the status (ADR 0073).
+        // Running out of free blocks is compared separately. The status does not show it if writes
+        // have already stopped for another cause (ADR 0073).
         observed.aerospike().nodes().values().stream()
             .flatMap(node -> node.flatMap(AerospikeNodeInfo::namespaces).known().stream())
             .flatMap(all -> all.values().stream())

@@ -31,6 +31,9 @@ import java.util.TreeMap;
  *       write of that same status must succeed as well.
  * </ol>
  *
+ * <p>A refill is a restart in which the pod empties its storage and gets its records from the other
+ * replicas.
+ *
  * @param written the versions of the operator's writes that the caches have not shown yet
  * @param newest the newest version of the cluster resource that any observation has shown
  * @param statusUncertain whether the last status write may have been applied without a response
@@ -43,12 +46,17 @@ public record StaleCacheGuard(
       new StaleCacheGuard(Collections.emptySortedMap(), ResourceVersion.ZERO, false);
 
   /**
-   * With this limit, two readings whose answers are 5 s apart were requested at least 2.9 s apart.
-   * That is how long Aerospike 8.1.2 nodes keep reporting the old cluster after a node has left.
+   * The longest read of the nodes on which a pod removal may rely. After a node has left, the
+   * others report the old cluster for up to 2.9 s (Aerospike 8.1.2), so two readings must be at
+   * least that far apart. If their answers arrive 5 s apart and a read takes at most 2.1 s, they
+   * are.
    */
   private static final Duration MAX_READ_TIME = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
 
-  /** An older uptime could make a running node look restarted, which abandons a refill. */
+  /**
+   * The longest read of the nodes after which a refill may be abandoned. After a slower read, the
+   * outdated uptime could make a running node look restarted.
+   */
   private static final Duration MAX_UPTIME_AGE = Duration.ofSeconds(4);
 
   public StaleCacheGuard {
@@ -104,8 +112,9 @@ public record StaleCacheGuard(
   }
 
   /**
-   * The cache may show an orphaned object before it shows that the cluster is being deleted. The
-   * garbage collector would delete an object that such a cluster adopts.
+   * Returns whether the step adopts an object that has no owner. After a deletion with {@code
+   * --cascade=orphan}, the cache may show the orphaned object before it shows the cluster's
+   * deletion. Adopting the object would make the garbage collector delete it.
    */
   private static boolean adopts(ObservedCluster cluster, WriteStep step) {
     return step instanceof WriteStep.Apply
@@ -121,8 +130,9 @@ public record StaleCacheGuard(
   }
 
   /**
-   * A cache regresses when it is refilled from a lagging API server. Waiting for it is not an
-   * option, because versions stay lower permanently after etcd was restored from a backup.
+   * Returns whether the cache shows an older version of the cluster than it did before. That
+   * happens when it is reloaded from a lagging API server. The operator cannot simply wait for it
+   * to catch up, because after a restore of etcd the versions stay lower permanently.
    */
   private boolean hasRegressed(ObservedCluster cluster) {
     return !cluster.resource().version().isAtLeast(newest);

@@ -6,8 +6,12 @@ import io.acko.domain.observation.ClusterResource;
 import java.util.Optional;
 
 /**
- * The result of a trial whose status write did not succeed, usually because the resource was edited
- * during the trial. Without it, the next reconcile would find the trial still due and repeat it.
+ * Remembers the result of a trial, which is the single retry that an open circuit breaker allows
+ * from time to time.
+ *
+ * <p>The result is normally stored in the status. That write can fail, usually because the resource
+ * was edited meanwhile. Without this record, the next reconcile would find the trial still due and
+ * repeat it.
  *
  * @param generation the generation of the resource during the trial
  * @param stored the breaker in the stored status
@@ -23,8 +27,9 @@ record UnsavedTrial(long generation, CircuitBreaker stored, CircuitBreaker resul
   }
 
   /**
-   * Returns the resource with the breaker that should have been stored. A cache that went back to
-   * an earlier generation keeps its breaker, or the old spec would count as a new input.
+   * Returns the resource with the breaker that should have been stored. If a stale cache shows an
+   * earlier generation, the resource is returned unchanged. Otherwise the breaker would mistake the
+   * old spec for a new edit, and reset.
    */
   ClusterResource applyTo(ClusterResource resource) {
     return resource.generation() < generation

@@ -20,8 +20,9 @@ public final class ForceRetry {
   }
 
   /**
-   * Requests a retry. The time is the annotation's value, so that a retry for an earlier request
-   * cannot remove this one.
+   * Requests a retry. The annotation's value is the current time, so that each request differs.
+   * When the operator removes the annotation of an earlier request, it therefore cannot remove this
+   * one.
    */
   public StepOutcome force(ClusterKey key, Instant now) {
     return requester.annotate(

@@ -188,7 +188,10 @@ public final class PlanCluster {
         forecast);
   }
 
-  /** The reconciles of a resume do not compare the edits that wait with the stopped spec. */
+  /**
+   * Validates an edit of a hibernated cluster. The operator does not validate it while the cluster
+   * resumes, so the previewed reconciles would miss the error.
+   */
   private static Optional<Failure> rejectionAfterResume(ClusterResource inEffect) {
     if (!inEffect.hasStoppedForHibernation()) {
       return Optional.empty();

@@ -109,7 +109,10 @@ public final class ReconcileBackup {
         .toList();
   }
 
-  /** The nodes are read after the Job, so that a count includes every record that it wrote. */
+  /**
+   * Reads the Job and the cluster, and continues with the plan. The Aerospike nodes are read after
+   * the Job, so that their record counts include everything that a finished Job wrote.
+   */
   private Result observe(BackupResource resource) {
     BackupMetadata metadata = resource.metadata();
     String namespace = metadata.key().namespace();
@@ -165,7 +168,10 @@ public final class ReconcileBackup {
         : new Reading.Unknown<>("not a schedule");
   }
 
-  /** A write that fails is planned into the status, once. */
+  /**
+   * Plans and runs the writes. If a write fails, the method plans once more with that failure, so
+   * that the status reports it.
+   */
   private Result execute(BackupObservation observed) {
     BackupPlan plan = planner.plan(observed);
     BackupResource written = observed.resource();

@@ -109,7 +109,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         .toList();
   }
 
-  /** Says what the operator does with a pod that does not run. */
+  /** Returns a note for the user about failing pods, which the operator may not refill. */
   private String reservations(JsonObject stored) {
     List<String> failing = podsWith(stored, PodProblem::mayDependOnData);
     List<String> unready =

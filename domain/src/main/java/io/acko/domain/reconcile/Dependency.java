@@ -12,21 +12,26 @@ import io.acko.domain.state.storage.Pvc;
 import java.util.Optional;
 
 /**
- * A kind of write that a policy can depend on. A write that does not succeed holds up only the
- * policies that declare it.
+ * A kind of write that must succeed before the steps of another policy may run. For example, a
+ * StatefulSet is written only after its ConfigMap. A failed write delays only the policies that
+ * declare it as a dependency.
  */
 enum Dependency {
   /** The finalizer, without which a deleted cluster would leave its PVCs behind. */
   FINALIZER,
   /** The PDB, which must block evictions before the operator disrupts a pod. */
   PDB,
-  /** The fence of a cancelled disruption (ADR 0047). */
+  /**
+   * The annotation that makes a delayed write of a cancelled pod restart or removal fail (ADR
+   * 0047).
+   */
   FENCE,
   /** The ConfigMap of a rack. */
   CONFIG_MAP,
   /**
-   * The creation of the headless Service or the network policy. An update of the policy counts only
-   * before the first pod, because it must not hold up a running cluster.
+   * The creation of the headless Service or the network policy. An update of the network policy
+   * counts only before the first pod exists, so that a failing update cannot block a running
+   * cluster.
    */
   NETWORK_CREATION,
   /** The existence, type and ports of a per-pod Service, whose address a new pod waits for. */

@@ -46,7 +46,10 @@ import java.util.stream.Stream;
 
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
-  /** The longest time that a trial waits for the start of a recorded disruption. */
+  /**
+   * How long a half-open circuit breaker waits for a planned restart or removal to start before it
+   * judges its trial.
+   */
   private static final Duration DISRUPTION_START = Duration.ofMinutes(1);
 
   private final StatusCalculator statusCalculator;
@@ -74,7 +77,8 @@ final class OutcomeEvaluator {
         && !DeletionPolicy.keepsRunning(decision.observed())) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
-      // Nothing is polled now, and the backoff of a postponed write may have ended during this run.
+      // A cluster that is being deleted is not polled. A postponed write therefore needs this
+      // requeue, in case its backoff ended during this reconcile.
       Requeue recheck =
           decision.plan().postponed().isEmpty()
               ? Requeue.ON_CHANGE
@@ -103,7 +107,7 @@ final class OutcomeEvaluator {
         retries);
   }
 
-  /** Returns the writes that back off after this reconcile. */
+  /** Returns the writes that must wait for a backoff before they are tried again. */
   private WriteRetries retries(
       ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreaker breaker, Instant now) {
     boolean applied = decision.mode() instanceof ReconcileMode.Active;
@@ -120,13 +124,17 @@ final class OutcomeEvaluator {
                       : retry)
           .ifPresent(writes::add);
     }
-    // While the breaker blocks the whole spec, it decides when the writes that it counted run
-    // again.
+    // While the breaker blocks the whole spec, the breaker decides when to retry. The writes whose
+    // failures it has counted then need no backoff of their own.
     writes.removeIf(retry -> blocked && retry.isCounted());
     return decision.retries().withWrites(writes);
   }
 
-  /** A failure is retried when the backoff that it began ends. One during a backoff has its own. */
+  /**
+   * Sets the retry time of a failed write. If the failure started a backoff of the circuit breaker,
+   * the write is retried when that backoff ends. If a backoff was already running, the write gets
+   * its own delay, unless it protects the pods.
+   */
   private WriteRetry counted(
       WriteRetry retry, ReconcileDecision decision, CircuitBreaker breaker, Instant now) {
     Backoff backoff =
@@ -171,7 +179,10 @@ final class OutcomeEvaluator {
         PdbClosingCheck.result(decision, outcomes));
   }
 
-  /** Returns the state to persist. A set-config command without an answer is not an attempt. */
+  /**
+   * Returns the operator state to persist. If a set-config command got no answer, it does not count
+   * towards the limit of attempts.
+   */
   private static PersistedOperatorState stateToPersist(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
     if (decision.plan().succeeded(outcomes) || StepOutcomes.fenced(decision, outcomes)) {
@@ -185,8 +196,9 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Returns why a protective write failed while the spec is not applied. The circuit breaker
-   * reports the failures of a reconcile that applies it, except during a backoff.
+   * Returns the failure of a write that protects the pods, such as a PDB update. Normally the
+   * circuit breaker reports failed writes. This problem covers the times when it does not: while
+   * the spec is not being applied, and during a backoff.
    */
   private static Optional<Problem> protectionFailure(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
@@ -274,8 +286,8 @@ final class OutcomeEvaluator {
         if (decision.plan().postponed().stream().anyMatch(WriteRetry::hasFailed)) {
           yield CircuitBreakerTransition.to(breaker);
         }
-        // A trial that ends in a wait has not failed. Otherwise the breaker would be reported as
-        // open for as long as the wait lasts.
+        // A half-open breaker allows one trial reconcile. A trial that ends in a wait counts as a
+        // success. Otherwise the breaker would be reported as open for as long as the wait lasts.
         boolean succeeded =
             breaker.state() instanceof BreakerHalfOpenState
                 ? !precedesAttempt(decision, waits, now)
@@ -290,9 +302,9 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Returns whether the reconcile only prepares what may have failed: it runs a preflight, or
-   * confirms a disruption. If that ended a trial, a lasting failure would close and reopen the
-   * breaker.
+   * Returns whether the reconcile only prepares a change, by running a preflight or confirming a
+   * disruption. The step that opened the breaker may still be ahead, so the trial must continue.
+   * Otherwise a lasting failure would keep closing and reopening the breaker.
    */
   private static boolean precedesAttempt(
       ReconcileDecision decision, List<WaitReason> waits, Instant now) {

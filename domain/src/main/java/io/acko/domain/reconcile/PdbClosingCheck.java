@@ -14,16 +14,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out whether an admission policy denies the closed PDB, before a restart or a drain depends
- * on it. A new cluster may not close its PDB for weeks, so the operator asks with a dry run.
+ * Finds out early whether an admission policy denies the closed PDB, which is a PDB that allows no
+ * evictions. The operator needs to close the PDB for every restart and during migrations. In a new
+ * cluster that may not happen for weeks, so the operator tests it with a dry run.
  */
 final class PdbClosingCheck {
   private PdbClosingCheck() {}
 
   /**
-   * Returns the closed PDB if it needs a dry run. That is so when the spec is new, when the open
-   * PDB gets {@code minAvailable}, which is closed in another way, and when the user forces a retry
-   * after a denial. An idle cluster therefore makes no dry run.
+   * Returns the closed PDB if it needs a dry run. An idle cluster needs none. A dry run is made
+   * when:
+   *
+   * <ul>
+   *   <li>the spec has changed;
+   *   <li>the PDB switches to {@code minAvailable}, because its closed form then differs; or
+   *   <li>the user forces a retry after a denial.
+   * </ul>
    */
   static Optional<WriteStep.Apply> dryRun(ReconcileDecision decision) {
     ClusterResource resource = decision.observed().resource();

@@ -18,19 +18,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Evaluates policies in order and merges their results into one plan.
+ * Evaluates policies in order and merges their results into one plan, by three rules:
  *
  * <ol>
- *   <li>After a failure or a wait, only protective steps are planned. Every wait is reported.
- *   <li>A result that changes the operator state needs a reconcile of its own, because other writes
- *       would invalidate the observation that it is based on. It ends the plan, and is left to the
- *       next reconcile if steps precede it.
- *   <li>A write that is backing off or already planned is left out, with the steps that depend on
- *       it.
+ *   <li>Once a policy fails or waits, only protective steps are added. These are the steps that let
+ *       pods start and keep drains safe. Every wait is reported.
+ *   <li>A result that changes the persisted operator state, such as a pod restart, needs a
+ *       reconcile of its own. Other writes would invalidate the observation that it is based on.
+ *       Such a result ends the plan. If the plan already has steps, the result is left to the next
+ *       reconcile.
+ *   <li>A write that is already planned, or is backing off after a failure, is left out. So are the
+ *       steps that depend on it.
  * </ol>
  *
- * <p>Optional steps do not count in rule 2. Neither does the retry of a write that the policy does
- * not depend on, or a write that keeps failing would stop a rollout. That retry is postponed.
+ * <p>Rule 2 ignores optional steps. It also ignores the retry of a failed write that the policy
+ * does not depend on, and postpones that retry. Otherwise one write that keeps failing would stop a
+ * rollout.
  */
 final class PlanBuilder {
   private final ReconcileContext context;
@@ -102,7 +105,7 @@ final class PlanBuilder {
     }
   }
 
-  /** Returns whether the policies so far cannot write the StatefulSets from the current spec. */
+  /** Returns whether a failure, a wait or a backoff keeps the StatefulSets from being written. */
   boolean holdsUpStatefulSets() {
     Predicate<WriteStep> writesOne = step -> Dependency.STATEFUL_SET.matches(step, context);
     return steps.stream().map(PlannedStep::step).noneMatch(writesOne)
@@ -181,7 +184,8 @@ final class PlanBuilder {
       return;
     }
     if (apply.steps().stream().anyMatch(step -> mustWait(placement, step))) {
-      // Keeps a recorded disruption. Cancelling, fencing and recording it again would be a loop.
+      // The write is backing off, so the disruption stays recorded in the status. Otherwise the
+      // operator would cancel it and record it again in a loop.
       Optional<PersistedOperatorState> unchanged = Optional.of(context.operatorState());
       exclusive = Optional.of(new PolicyResult.Apply(List.of(), unchanged, Optional.empty()));
       backingOff.addAll(apply.steps());
@@ -197,7 +201,8 @@ final class PlanBuilder {
     for (int i = 0; i < added.size(); i++) {
       WriteStep step = added.get(i);
       if (isAlreadyApplied(step)) {
-        // The object is first recreated from an earlier spec, so this write is still to come.
+        // An earlier step recreates this object from an earlier spec. This write is left to a later
+        // reconcile, and the steps that depend on it must wait.
         if (steps.stream().map(PlannedStep::step).noneMatch(step::equals)) {
           backingOff.add(step);
         }

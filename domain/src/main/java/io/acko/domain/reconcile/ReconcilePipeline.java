@@ -84,8 +84,9 @@ final class ReconcilePipeline {
     /** All pods are stopped or are being stopped, so no policy may wait for an Aerospike node. */
     HIBERNATED,
     /**
-     * The spec is not applied, because the breaker is open, a dry run was rejected, or a backoff
-     * lasts whose failed writes are unknown. The operator protects and repairs what runs.
+     * The operator only protects and repairs what runs, and does not apply the spec. Either the
+     * circuit breaker is open, or a dry run was rejected, or the breaker is backing off and the
+     * operator does not know which writes failed.
      */
     BLOCKED,
     /** The spec is paused, or deletion protection holds up a deletion. Nothing is repaired. */
@@ -174,14 +175,20 @@ final class ReconcilePipeline {
     }
   }
 
-  /** Follows the policies that write a whole ConfigMap, which makes this write unnecessary. */
+  /**
+   * Writes min-cluster-size to the ConfigMaps. That is unnecessary if an earlier policy writes a
+   * whole ConfigMap.
+   */
   private static void publishMinimum(PlanBuilder plan) {
     if (!plan.removesPod() && !plan.writesConfigMap()) {
       plan.addProtective(MinClusterSizePolicy::configMaps);
     }
   }
 
-  /** Does what must come before the spec is written, because any recreated pod would use it. */
+  /**
+   * Runs the checks and changes that must precede the ConfigMaps and StatefulSets. Once those are
+   * written, any recreated pod uses the new spec.
+   */
   private static void prepare(PlanBuilder plan) {
     SPEC_GUARDS.forEach(plan::add);
     PREFLIGHT.forEach(plan::add);
@@ -217,18 +224,21 @@ final class ReconcilePipeline {
 
   /** Changes the running nodes. The first policy that needs a disruption gets it. */
   private static void disrupt(PlanBuilder plan) {
-    // After the StatefulSets, so that a change that is not the correction is still applied.
+    // This runs after the StatefulSets are written, so that other edits are still applied while the
+    // server rejects its configuration.
     plan.add(new ServerRejectionPolicy());
     plan.add(new ScaleDownVerificationPolicy(), ALL_WRITES);
     // Before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);
     plan.add(new RollingRestartPolicy(), ALL_WRITES);
-    // After the repairs that a resume waits for. It starts only when the rest has finished.
+    // This follows the rolling restart, because a resume may need its repairs. A hibernation starts
+    // only when the other changes have finished.
     plan.add(HIBERNATION, ALL_WRITES);
     plan.add(new ScaleDownPolicy(), ALL_WRITES);
     // A one-time operation must not delay a change of the spec.
     plan.add(new OnDemandRestartPolicy(), ALL_WRITES);
-    // Every restart also moves a pod off a blocked node, and this wait can be long.
+    // This comes late because it can wait for a long time. Any earlier restart also moves its pod
+    // off a blocked node.
     plan.add(new NodeBlockListPolicy(), ALL_WRITES);
     plan.add(new StalePvcPolicy(), ALL_WRITES);
   }

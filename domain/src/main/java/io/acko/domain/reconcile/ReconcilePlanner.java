@@ -142,8 +142,9 @@ public final class ReconcilePlanner {
   }
 
   /**
-   * Returns what must be asked before the decision may be carried out. If there is a question, the
-   * caller must add the answer to the observation, and plan again.
+   * Returns the query that checks whether the pods to be restarted could start again. If there is a
+   * query, the caller must add its answer to the observation and plan again before it runs any
+   * step.
    */
   public Optional<SuccessorQuery> successorQuery(ReconcileDecision decision) {
     return SuccessorCheck.query(decision);
@@ -190,8 +191,9 @@ public final class ReconcilePlanner {
   }
 
   /**
-   * If the failed writes are known, only they wait. A new process does not know them, and their
-   * backoff is void after the clock was set back.
+   * Returns whether only the failed writes wait during the breaker's backoff, while the rest of the
+   * spec is applied. That is impossible after an operator restart, which forgets those writes, and
+   * after the clock was set back.
    */
   private static boolean backsOffSingleWrites(
       CircuitBreaker breaker, WriteRetries retries, Instant now) {
@@ -246,7 +248,10 @@ public final class ReconcilePlanner {
         resource.uid().text(), resource.generation(), references(resource.template()), version);
   }
 
-  /** The kubelet keeps restarting a server that opened the breaker, and it may yet start. */
+  /**
+   * Lets an open breaker retry at once if the server whose failure opened it has started after all.
+   * That can happen because the kubelet keeps restarting the container.
+   */
   private static CircuitBreakerDecision withTrialAfterRecovery(
       CircuitBreakerDecision permit, ObservedCluster observed) {
     CircuitBreaker breaker = permit.transition().next();

@@ -50,7 +50,7 @@ final class RequeueCalculator {
   /** The time that the informer caches usually need to show a write. */
   static final Duration AFTER_WRITE = Duration.ofMillis(100);
 
-  /** How long after its record a disruption continues without the usual poll interval. */
+  /** For this long after a disruption was recorded, the next reconcile follows at once. */
   private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(2);
 
   private RequeueCalculator() {}
@@ -68,7 +68,8 @@ final class RequeueCalculator {
           case BreakerOpenState open -> Requeue.at(open.nextTrial());
           case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
-    // Each reconcile repeats a failed protective write, so its backoff also spaces the polls.
+    // Every reconcile would repeat the failed write, so the nodes are not polled until its backoff
+    // ends.
     boolean backsOff =
         !(decision.mode() instanceof ReconcileMode.Active)
             && StepOutcomes.failure(outcomes).isPresent();
@@ -126,8 +127,9 @@ final class RequeueCalculator {
   }
 
   /**
-   * Continues at once after a disruption was recorded or the PDB was closed for it, because its
-   * stability window may be over. The age limit prevents a fast loop if something reopens the PDB.
+   * Requeues at once after a restart or removal was recorded, or after the PDB began to block
+   * evictions for it. The cluster may already have been stable for long enough to proceed. The age
+   * limit prevents a fast loop if another controller keeps reverting the PDB.
    */
   private static Requeue nextDisruptionPhase(
       ReconcileDecision decision, List<StepOutcome> outcomes, ClusterStatus status, Instant now) {
@@ -221,7 +223,10 @@ final class RequeueCalculator {
     return Instant.ofEpochSecond(second - Math.floorMod(second, BATCH_INTERVAL.toSeconds()));
   }
 
-  /** Extrapolates from the stored migration count; empty unless the count has fallen since. */
+  /**
+   * Estimates the remaining migration time from the stored and the current partition count; empty
+   * unless the count has fallen.
+   */
   private static Optional<Duration> migrationTimeLeft(ClusterStatus stored, ClusterStatus next) {
     return next.migration()
         .filter(MigrationStatus::inProgress)
@@ -266,7 +271,10 @@ final class RequeueCalculator {
     return clamped(interval, delays);
   }
 
-  /** A time in the future was written before the clock was set back, and is awaited in one step. */
+  /**
+   * Returns the age of a timestamp divided by {@code parts}. If the timestamp is in the future
+   * because the clock was set back, returns the whole time until then.
+   */
   private static Duration partOfAge(Instant time, Instant now, int parts) {
     Duration age = Duration.between(time, now);
     return age.isNegative() ? age.negated() : age.dividedBy(parts);

@@ -55,7 +55,10 @@ final class StepOutcomes {
     return Optional.empty();
   }
 
-  /** Returns whether the plan has fences and all were written, whatever happened to other steps. */
+  /**
+   * Returns whether the plan has fences and all of them were written. A fence is an annotation that
+   * makes the delayed write of a cancelled disruption fail.
+   */
   static boolean fenced(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     List<Integer> fences =

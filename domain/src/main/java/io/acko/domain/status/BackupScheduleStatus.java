@@ -8,8 +8,12 @@ import java.util.Optional;
 /**
  * The status of an AerospikeBackupSchedule.
  *
- * @param conditions {@code Ready}, which is false while a backup is overdue or cannot run, or the
- *     last backup or the retention has failed, and {@code Stalled}
+ * <p>A schedule creates backups and deletes old ones, which is called retention. A backup that may
+ * lack records is unconfirmed ({@link UnconfirmedBackup}), and causes no older backup to be
+ * deleted.
+ *
+ * @param conditions {@code Ready} and {@code Stalled}. {@code Ready} is false if a backup is
+ *     overdue or cannot run, or if the last backup or the retention has failed
  * @param attempts the retention's Jobs
  * @param lastScheduleTime the scheduled time of the last backup that was created
  * @param nextScheduleTime empty while the schedule is suspended or invalid
@@ -17,8 +21,9 @@ import java.util.Optional;
  * @param retentionAppliedFor identifies the newest backup and the spec for which the retention has
  *     been applied
  * @param pendingDeletions the backups that the retention has selected and not yet deleted
- * @param unconfirmed the newest backup of the cluster in the store, unless it is good
- * @param kept the newest of the backups that stay until a later one is confirmed
+ * @param unconfirmed the cluster's newest backup in the store, if it is unconfirmed
+ * @param kept the newest of the backups that the retention must keep until a later backup is
+ *     confirmed
  */
 public record BackupScheduleStatus(
     long observedGeneration,

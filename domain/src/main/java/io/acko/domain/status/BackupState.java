@@ -2,7 +2,11 @@ package io.acko.domain.status;
 
 import io.acko.domain.json.ApiEnum;
 
-/** Whether a backup in a store may be restored without being named, and replace others. */
+/**
+ * Whether a stored backup can be trusted. A backup that was taken after a data loss, for example,
+ * completes normally but lacks records. Only a good backup is chosen for a restore automatically,
+ * and lets older backups be deleted.
+ */
 public enum BackupState implements ApiEnum {
   GOOD("it continues a good backup, or was confirmed"),
   KEPT("it is the last one from before a drop in records that has recovered"),

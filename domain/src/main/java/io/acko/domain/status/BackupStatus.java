@@ -10,14 +10,14 @@ import java.util.Optional;
  *
  * @param conditions {@code Ready}, {@code Reconciling} and {@code Stalled}. The reason and message
  *     of {@code Ready} explain every phase.
- * @param clusterUid the cluster that the last attempt read or wrote. A restore without it has
- *     written nothing.
+ * @param clusterUid the cluster that the last attempt read or wrote; empty for a restore that has
+ *     written nothing
  * @param startTime when the last attempt to read or write records started
  * @param completionTime when the phase became {@code Completed}
- * @param backup the backup that was written, or that is restored. A completed restore without it
- *     has found no backup.
- * @param awaitsFormerJob whether the next attempt waits for the Job or the pod of the last one to
- *     go
+ * @param backup the backup that was written or is being restored. It is empty for a completed
+ *     restore that found no backup
+ * @param awaitsFormerJob whether the next attempt is waiting until the previous Job and its pod are
+ *     gone
  */
 public record BackupStatus(
     BackupPhase phase,

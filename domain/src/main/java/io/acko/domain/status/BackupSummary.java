@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param location the URL of its directory; empty in the result of a Job
  * @param sizeBytes the size of the compressed files
- * @param warnings what the backup lacks, and whether a newer or this one is unconfirmed
+ * @param warnings what the backup lacks, and whether this backup or a newer one is suspected of
+ *     missing records
  */
 public record BackupSummary(
     BackupId id,

@@ -12,7 +12,10 @@ public enum Category {
   DATA_UNAVAILABLE(CRITICAL, ConditionType.DATA_AT_RISK),
   FOREIGN_NODE(CRITICAL, ConditionType.DATA_AT_RISK),
   STOP_WRITES(CRITICAL, ConditionType.STOP_WRITES, "StopWrites", "StopWritesEnded"),
-  /** A spec that is not applied harms neither data nor clients. */
+  /**
+   * The circuit breaker is open. This is only a warning, because a spec that is not applied harms
+   * neither data nor clients.
+   */
   BREAKER_OPEN(WARNING, ConditionType.STALLED),
   BOOTSTRAP(CRITICAL, ConditionType.STALLED),
   NODE(WARNING, ConditionType.DEGRADED),
@@ -25,7 +28,7 @@ public enum Category {
   CONNECTIONS(CRITICAL, ConditionType.DEGRADED),
   /** A running server refuses some requests, drops records or differs from the spec. */
   SERVICE(WARNING, ConditionType.DEGRADED),
-  /** Requests fail, and the cause may as well be in the application. */
+  /** Requests fail, but the cause may be in the application and not in the server. */
   SERVICE_NOTE(INFO, ConditionType.DEGRADED),
   OTHER(WARNING, ConditionType.DEGRADED),
   CAPACITY(WARNING, ConditionType.DEGRADED, "CapacityLow", "CapacityRecovered"),
@@ -34,8 +37,8 @@ public enum Category {
   /** A change waits for something that usually ends by itself, and can become overdue. */
   WAITING(INFO, ConditionType.DISRUPTION_BLOCKED),
   /**
-   * A wait that the spec asks for, ends by a known time, or delays no change of the spec. It is
-   * never overdue.
+   * A wait that is never reported as overdue: the spec asks for it, or it ends by a known time, or
+   * it delays no change.
    */
   EXPECTED_WAIT(INFO, ConditionType.DISRUPTION_BLOCKED),
   /** A step of a change. It explains the phase, and is not listed as a problem. */

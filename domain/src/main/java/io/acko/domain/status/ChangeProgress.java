@@ -10,14 +10,15 @@ import java.util.Optional;
  * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
  *
  * @param completedPods the pods that were restarted, added or removed, migrations included
- * @param currentPod the number of the pod in progress, from 1; of several, the highest. It equals
- *     {@code completedPods} while a canary awaits approval
+ * @param currentPod the position of the pod in progress, starting at 1; in a batch, the highest
+ *     position. It equals {@code completedPods} while a canary awaits approval
  * @param totalPods zero if partitions migrate although no pod is changed, as after a crash
  * @param remainingPartitions empty unless every Aerospike node responded
  * @param timeLeft the rounded estimate; empty if the observations give no basis for one
  * @param podStartTime when the work on the current pod began; empty if it was interrupted
  * @param podDuration how long the previous pod took
- * @param migrationStart the first count of the running migration with all pods in the cluster
+ * @param migrationStart the first count of remaining partitions that was taken after all pods had
+ *     joined
  */
 public record ChangeProgress(
     int completedPods,
@@ -40,8 +41,8 @@ public record ChangeProgress(
   }
 
   /**
-   * Rounds an estimate up to 5 seconds, or from two minutes on to a minute. Estimates tend to be
-   * too short, because the first partitions migrate fastest.
+   * Rounds an estimate up to a multiple of 5 seconds, or to whole minutes if it is two minutes or
+   * more. Estimates tend to be too short, because the first partitions migrate fastest.
    */
   public static Duration rounded(Duration estimate) {
     return estimate.compareTo(SHOWN_IN_SECONDS) < 0

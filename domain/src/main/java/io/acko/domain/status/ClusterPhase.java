@@ -4,7 +4,9 @@ import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
-/** The value of {@code status.phase}. All names except {@code Hibernated} come from ACKO. */
+/**
+ * The value of {@code status.phase}. All names except {@code Hibernated} come from the Go operator.
+ */
 @PublicApi
 public enum ClusterPhase implements ApiEnum {
   IN_PROGRESS,

@@ -110,7 +110,8 @@ public record ClusterStatus(
   }
 
   /**
-   * Returns whether ACKO wrote this status. This operator always sets {@code CircuitBreakerOpen}.
+   * Returns whether the Go operator (ACKO) wrote this status. This operator always sets {@code
+   * CircuitBreakerOpen}.
    */
   public boolean isWrittenByAcko() {
     return condition(ConditionType.CIRCUIT_BREAKER_OPEN).isEmpty();

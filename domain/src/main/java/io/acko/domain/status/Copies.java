@@ -4,8 +4,9 @@ import io.acko.domain.json.ApiEnum;
 import java.util.List;
 
 /**
- * How many complete copies the worst partition of a namespace has on running servers. A replica
- * that is still being filled, or is on the volume of a stopped pod, does not count.
+ * How many complete copies of an Aerospike namespace are on running servers. The partition with the
+ * fewest copies determines the number. A replica that is still being filled, or is on the volume of
+ * a stopped pod, does not count.
  */
 public sealed interface Copies {
   /** Describes the copies, and says which pods must keep running. */
@@ -21,8 +22,8 @@ public sealed interface Copies {
   /**
    * The result of counting.
    *
-   * @param soleHolders the pods that have the only complete copy of some partition, or may have the
-   *     only copy of a write because they still migrate or may be running outside the cluster
+   * @param soleHolders the pods that must not be stopped. Each has the only complete copy of a
+   *     partition, or may have the only copy of a recent write
    */
   record Counted(int complete, Medium medium, List<String> soleHolders) implements Copies {
     public Counted {

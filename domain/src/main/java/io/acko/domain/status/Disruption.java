@@ -10,18 +10,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * An entry of the {@link Journal}.
+ * A restart, removal or stop of pods by the operator. It is written to the {@link Journal} in the
+ * status before any pod is touched.
  *
- * <p>The record is also a stability reading. The disruption starts only if all Aerospike nodes
- * report the same cluster key in a later one.
+ * <p>The entry includes the cluster key, an ID that changes whenever an Aerospike node joins or
+ * leaves. The disruption starts only if all nodes still report that key in a later reconcile, which
+ * shows that the cluster has stayed stable.
  *
  * @param type the kind of disruption
  * @param pods the pods to restart or remove
  * @param wasReady whether the pods were ready, in which case the cluster key changes when they
  *     leave
- * @param clusterKey the cluster key of that reading; empty if no reading was required, or if the
- *     pods stopped after it was cancelled
- * @param startTime the time of that reading
+ * @param clusterKey the key that the nodes reported. It is empty if no key was required, or if the
+ *     pods stopped although the disruption had been cancelled
+ * @param startTime when the cluster key was read
  */
 public record Disruption(
     DisruptionType type,
@@ -60,7 +62,8 @@ public record Disruption(
   }
 
   /**
-   * Returns the entry once its pods have stopped. After a cancellation, no reading approves that.
+   * Returns the entry after its pods have stopped. If a cancelled restart happened anyway, its
+   * cluster key is cleared, so that it does not count as approved.
    */
   public Disruption started() {
     String key = stage == Stage.CANCELLED && !isScaleDown() ? "" : clusterKey;

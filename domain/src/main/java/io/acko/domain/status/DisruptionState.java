@@ -14,17 +14,18 @@ import java.util.function.Consumer;
  * What the safety checks need to know about the cluster's past.
  *
  * @param lastStable the last observation of a stable cluster; absent if there has been none
- * @param holders the pods that hold the records, if they have changed since then: the cluster has
- *     recovered without a pod, or another pod has joined. It is recorded only for a cluster with
- *     PVCs
+ * @param holders the pods that hold the records now, if they differ from {@code lastStable}. That
+ *     happens when the cluster has recovered without a pod, or another pod has joined. It is
+ *     recorded only for a cluster with PVCs
  * @param lostNodes the Aerospike nodes that have left since the cluster was stable, by pod name. A
  *     node that returns stays listed until the cluster is stable again, because it may have
  *     returned without data
- * @param journal the open disruptions
+ * @param journal the pod restarts and removals that have not finished
  * @param scaleDownRollback the scale-down that was rolled back because records were missing
  * @param ineffectiveRestarts the names of pods that were still outdated after a restart, by the UID
  *     of each replacement
- * @param refill the refill that is in progress or ended last
+ * @param refill the current or last restart in which a pod empties its storage and is filled from
+ *     the other replicas
  * @param outOfBlocks the pods that have run out of free blocks and may lack writes, by namespace
  */
 public record DisruptionState(

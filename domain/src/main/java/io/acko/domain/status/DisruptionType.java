@@ -4,7 +4,10 @@ import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The kind of a disruption, both when a policy requests it and when the status records it. */
+/**
+ * The ways in which the operator stops pods, together called disruptions. A policy requests one,
+ * and the status records it.
+ */
 public sealed interface DisruptionType {
 
   /** Returns whether this replaces a pod whose Kubernetes node is lost. */

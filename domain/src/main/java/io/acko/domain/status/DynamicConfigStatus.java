@@ -3,7 +3,7 @@ package io.acko.domain.status;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
-/** The state of a dynamic configuration change on one pod. The names come from ACKO. */
+/** The state of a dynamic configuration change on one pod. The names come from the Go operator. */
 public enum DynamicConfigStatus implements ApiEnum {
   /** The Aerospike node has reported the new values and has not restarted since. */
   APPLIED,

@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * What a stable cluster would lose with one Kubernetes node or zone: the percentage of partitions
- * that have all replicas there, in the worst namespace. It is rounded up, so 0 means none.
+ * How much data a stable cluster would lose if one Kubernetes node or zone were lost. Each value is
+ * the percentage of partitions that have all their replicas there, in the worst Aerospike
+ * namespace. It is rounded up, so 0 means no loss.
  *
  * @param lostWithZone empty unless the zone of every node is known
  * @param zones the zone of each Kubernetes node that could be read; empty text if it has none

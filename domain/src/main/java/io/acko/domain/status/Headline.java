@@ -11,7 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What {@code kubectl get}, {@code acko status} and the status page show first.
+ * The short summary of a cluster that {@code kubectl get}, {@code acko status} and the status page
+ * show first.
  *
  * @param shown the most severe problem that needs a person, and its cause; empty if there is none
  * @param message their messages, or else what the operator is doing
@@ -23,7 +24,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
       Comparator.comparing((ClusterStatus status) -> of(status).state())
           .thenComparing(Headline::harm);
 
-  /** With the other columns, a row of {@code kubectl get} then fits a wide terminal. */
+  /** The width of the message at which a row of {@code kubectl get} still fits a wide terminal. */
   private static final int COLUMN_WIDTH = 120;
 
   private enum Harm {
@@ -103,14 +104,17 @@ public record Headline(State state, List<Problem> shown, String message, String 
     return urgent.stream().anyMatch(Problem::concernsPod) ? Harm.POD_DOWN : Harm.NONE;
   }
 
-  /** Returns the text for a table. A long one loses its action, and never a part of the cause. */
+  /**
+   * Returns the text for a table. If it is too long, the action is left out. The cause is never
+   * shortened.
+   */
   public String brief() {
     return shown.isEmpty() || text().length() <= COLUMN_WIDTH
         ? text()
         : message + "; see acko status";
   }
 
-  /** Returns the one thing to do; empty if the cluster needs nobody. */
+  /** Returns what the user should do; empty if no action is needed. */
   public Optional<String> action() {
     return shown.stream().findFirst().map(Problem::action);
   }
@@ -121,7 +125,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
   }
 
   /**
-   * Returns the problems of the status that say something more, at most one for each pod or
+   * Returns the problems that the headline does not already cover, at most one for each pod or
    * namespace.
    */
   public List<Problem> others(ClusterStatus status) {
@@ -148,13 +152,16 @@ public record Headline(State state, List<Problem> shown, String message, String 
         problem.condition() == ConditionType.DISRUPTION_BLOCKED
             && problem.reason() != Reason.EVICTION_WOULD_LOSE_DATA;
     if (shown.isEmpty()) {
-      // The message is the reason of the phase.
+      // The headline then shows the reason of the phase, which already mentions these problems.
       return delaysChange || problem.is(Category.RETRYING) || problem.concernsPod();
     }
     return delaysChange && shown.getFirst().reason() == Reason.DISRUPTION_OVERDUE;
   }
 
-  /** The message has no time, because that changes until the status is stored. */
+  /**
+   * Returns the time of a data loss as a suffix. It is not part of the problem's message, because
+   * the time changes with every reconcile until the status is stored.
+   */
   private static String lossTime(Problem problem, ClusterStatus status) {
     if (!problem.is(Category.DATA_LOSS)) {
       return "";

@@ -7,9 +7,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The open disruptions, oldest first. Each is written to the status before it starts, and stays
- * until the cluster is stable after it or its write is fenced. At most one is in the stage {@code
- * RECORDED}.
+ * The unfinished disruptions (restarts, removals and stops of pods), oldest first. Each is written
+ * to the status before it starts, so that a new leader knows about it. At most one is in the stage
+ * {@code RECORDED}.
+ *
+ * <p>An entry that has started stays until the cluster is stable again. A cancelled entry stays
+ * until it is fenced: the operator changes the {@code resourceVersion} of its targets, so that a
+ * delayed write can no longer carry it out.
  */
 public record Journal(List<Disruption> entries) {
   public static final Journal EMPTY = new Journal(List.of());
@@ -57,7 +61,10 @@ public record Journal(List<Disruption> entries) {
                 entry.type() instanceof DisruptionType.Restart && entry.pods().containsKey(pod));
   }
 
-  /** Adds a disruption. The one recorded before it is cancelled, unless it has the same writes. */
+  /**
+   * Adds a disruption in place of the recorded one. The earlier entry is kept as cancelled, unless
+   * it has the same type and pods.
+   */
   public Journal withRecorded(Disruption next) {
     Journal earlier =
         without(entry -> entry.stage() == Stage.RECORDED && entry.hasSameTargetAs(next))
@@ -65,7 +72,10 @@ public record Journal(List<Disruption> entries) {
     return new Journal(Stream.concat(earlier.entries.stream(), Stream.of(next)).toList());
   }
 
-  /** Cancels the recorded disruption. One fence covers all entries with the same writes. */
+  /**
+   * Cancels the recorded disruption. An older cancelled entry with the same type and pods is
+   * dropped, because fencing once covers both.
+   */
   public Journal withRecordedCancelled() {
     return new Journal(
         without(

@@ -11,12 +11,16 @@ import java.util.Optional;
  * An entry of {@code status.internal.members}: an Aerospike node that has joined the cluster.
  *
  * @param pod the UID of the pod that joined; a replacement takes the entry once it has joined too
- * @param outages how often the node has gone missing without a long time as a member in between
+ * @param outages how often the node has gone missing. The count starts again after ten minutes
+ *     without an outage
  * @param returned since when the node has been in the cluster again; empty while it is not, and
  *     before its first outage
  */
 public record Member(Uid pod, State state, int outages, Optional<Instant> returned) {
-  /** After more outages, the node stays missing until it has been back for {@link #HOLD}. */
+  /**
+   * A node with more outages than this is reported as missing until it has been back for {@link
+   * #HOLD}.
+   */
   private static final int MAX_SEPARATE_OUTAGES = 3;
 
   private static final Duration HOLD = Duration.ofMinutes(1);
@@ -29,7 +33,7 @@ public record Member(Uid pod, State state, int outages, Optional<Instant> return
     return new Member(pod, State.JOINED, 0, Optional.empty());
   }
 
-  /** Returns the entry for a replacement. It keeps the outages, so that they are still merged. */
+  /** Returns the entry for a recreated pod, which keeps the count of outages. */
   public Member withPod(Uid replacement) {
     return new Member(replacement, state, outages, returned);
   }

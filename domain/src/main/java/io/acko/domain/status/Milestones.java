@@ -4,21 +4,22 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What later reconciles need to know about the cluster's past, so that none has to read a
- * condition.
+ * Times and facts from the cluster's past that later reconciles need. They have their own status
+ * fields, so that the operator does not have to derive them from the conditions.
  *
  * @param readinessChange when the cluster last became ready or unready
  * @param restartStart present from the first pod of a rolling restart until the cluster is stable
  *     after the last
  * @param stallStart since when no node has allowed migrations
- * @param noLossSince the last loss of records, or else when this status began. Backups compare it
- *     to find a loss between them
- * @param bootstrapEnded empty if the spec has no {@code bootstrap}
+ * @param noLossSince when records were last lost, or else when this status was first written. If
+ *     the value differs between two backups, records may have been lost in between
+ * @param bootstrapEnded whether the initial restore of {@code spec.bootstrap} has ended; empty if
+ *     the spec requests none
  * @param hasMonitoringObjects whether a ServiceMonitor or PrometheusRule may exist. They are not
  *     watched
- * @param acceptedSpecFails whether the last accepted spec has failed on a pod or has not reached
- *     the StatefulSets, while all serving pods run the applied spec. A deleted or scaled-down
- *     StatefulSet is then restored from the applied spec
+ * @param acceptedSpecFails whether the spec that is being rolled out fails on a pod or has not
+ *     reached the StatefulSets, while all serving pods still run the previous spec. A deleted or
+ *     scaled-down StatefulSet is then restored from the previous spec
  */
 public record Milestones(
     Optional<Instant> readinessChange,

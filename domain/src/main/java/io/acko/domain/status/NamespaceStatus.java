@@ -7,15 +7,16 @@ import java.util.Optional;
 /**
  * The usage of an Aerospike namespace on its fullest node.
  *
- * @param usedPercent follows the server in steps, so that client load causes no status writes
+ * @param usedPercent the used storage. Small changes are ignored, so that client load causes no
+ *     status writes
  * @param limitPercent the usage at which writes stop
  * @param totalBytes the size of the storage on that node
  * @param stopWrites why writes are rejected
  * @param stopWritesPods the pods that reject writes
  * @param fullSets the sets that have reached their quota
  * @param warning why writes may soon be rejected
- * @param records the records of the whole cluster without their replicas; follows the servers in
- *     steps
+ * @param records the number of records in the whole cluster, not counting replicas. Small changes
+ *     may be ignored
  * @param migratingPartitions what all nodes together have left to send or receive
  */
 public record NamespaceStatus(
@@ -31,13 +32,13 @@ public record NamespaceStatus(
     DiskPeak diskPeak) {
 
   /**
-   * The most disk that the records have occupied, in steps. The estimate of the deleted records
-   * that a cold start loads is based on it.
+   * The highest disk usage seen so far. A starting server can load deleted records that are still
+   * on its disk, and the operator estimates their size from these peaks.
    *
-   * @param copyBytes by one copy of all records, in a stable cluster
-   * @param nodeBytes on one node, at any time
-   * @param usedBytes the largest size of one copy of the live records, since the last time that no
-   *     server reported a removal
+   * @param copyBytes the most disk that one copy of all records has occupied in a stable cluster
+   * @param nodeBytes the most disk that was occupied on one node at any time
+   * @param usedBytes the largest size of one copy of the live records. It is reset while no server
+   *     reports deletes
    * @param largeTruncation whether a truncation was large, or happened before the first
    *     observation. It is remembered because new records later hide the fall of the usage
    */
@@ -45,9 +46,9 @@ public record NamespaceStatus(
     public static final DiskPeak NONE = new DiskPeak(0, 0, 0, false);
 
     /**
-     * Estimates the most that a cold start can load on a node with this share of one copy. It skips
-     * the partitions that the node has given away, and those that it has received came without
-     * their dead records.
+     * Estimates the most bytes that a starting node can load, if it holds this fraction of all
+     * partitions. Both peaks limit the result. The node skips partitions that it no longer owns,
+     * and partitions that it has received came without their deleted records.
      */
     public double loadableBytes(double share) {
       return Math.min(copyBytes * share, (double) nodeBytes);

@@ -29,7 +29,7 @@ public record OperationState(
     SortedSet<String> failed,
     String message) {
 
-  /** The phase of an operation. The names come from ACKO. */
+  /** The phase of an operation. The names come from the Go operator. */
   public enum Stage implements ApiEnum {
     IN_PROGRESS,
     COMPLETED,

@@ -19,14 +19,18 @@ public record PossibleDataLoss(
     /** They were killed and kept their storage, so only unflushed writes are affected. */
     RECENT_WRITES,
     /**
-     * The cluster served without them, so client updates may have replaced their stored records.
+     * The cluster served clients without these pods, so updates may have replaced the records
+     * stored on them.
      */
     OVERWRITTEN,
     /** They lost their storage. */
     STORAGE_LOST
   }
 
-  /** How long the status reports it. The cluster itself is healthy again within seconds. */
+  /**
+   * How long the status reports the loss. The cluster itself can be healthy again within seconds,
+   * so the warning must outlast the failure.
+   */
   public static final Duration RETENTION = Duration.ofHours(24);
 
   public PossibleDataLoss {

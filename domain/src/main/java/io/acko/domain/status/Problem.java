@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  */
 public record Problem(
     Reason reason, Severity severity, String subject, String message, String action) {
-  /** Most severe first. A loss in the past is reported for a day, and must hide no new problem. */
+  /**
+   * Most severe first. A past data loss comes after the other warnings, because it is reported for
+   * a day and must not hide a new problem.
+   */
   public static final Comparator<Problem> BY_URGENCY =
       Comparator.comparing(Problem::severity)
           .thenComparing(
@@ -81,7 +84,7 @@ public record Problem(
     return new Problem(reason, severity, subject, message, other);
   }
 
-  /** Returns whether both are one problem at two times. Its message may have changed. */
+  /** Returns whether both describe the same problem, even if its message has changed. */
   public boolean isSameAs(Problem other) {
     return reason == other.reason
         && subject.equals(other.subject)

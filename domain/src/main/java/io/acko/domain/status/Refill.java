@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The latest refill: a restarted pod empties its storage and is filled from the other replicas (ADR
- * 0073).
+ * The state of the latest refill. In a refill, a restarted pod empties its storage and gets its
+ * records from the other replicas, so that deleted records cannot return from its disk. The pod
+ * empties nothing until the operator authorizes it (ADR 0073).
  *
  * @param previous the UID of the pod that the operator deleted
  * @param replacement the UID of the one pod that may be authorized; absent until it exists
@@ -68,12 +69,15 @@ public record Refill(
     return new Refill(pod, previous, replacement, peers, plan, startTime, next, "");
   }
 
-  /** A different pod needs its own authorization. */
+  /**
+   * Returns the refill for another replacement pod. It is pending again, because each pod needs its
+   * own authorization.
+   */
   public Refill withReplacement(Optional<Uid> next) {
     return new Refill(pod, previous, next, peers, plan, startTime, Stage.PENDING, "");
   }
 
-  /** Ends the refill; {@code why} completes "because". */
+  /** Abandons the refill. The status message shows {@code why} after the word "because". */
   public Refill abandoned(String why) {
     return new Refill(pod, previous, replacement, peers, plan, startTime, Stage.ABANDONED, why);
   }

@@ -3,11 +3,13 @@ package io.acko.domain.status;
 import java.util.List;
 
 /**
- * What the stable cluster showed when a restart with refill was recorded.
+ * How a pod will be refilled, which means that it restarts with empty storage and gets its records
+ * from the other replicas. The plan is made before the restart, while the cluster is stable.
  *
- * @param namespaces the namespaces whose records all had a replica on another node
- * @param awaitsMigrations whether the other nodes had room to restore the replication factor, so
- *     that the pod keeps its records until they have done that
+ * @param namespaces the Aerospike namespaces to empty. All their records had a replica on another
+ *     node
+ * @param awaitsMigrations whether the pod keeps its records until the other nodes have restored the
+ *     replication factor without it. It is true if they had room for that
  */
 public record RefillPlan(List<String> namespaces, boolean awaitsMigrations) {
   public RefillPlan {

@@ -4,7 +4,7 @@ import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.OperationKind;
 import java.util.Optional;
 
-/** Why the operator restarts a pod. All names but the last three come from ACKO. */
+/** Why the operator restarts a pod. All names but the last three come from the Go operator. */
 public enum RestartReason implements ApiEnum {
   IMAGE_CHANGED,
   CONFIG_CHANGED,

@@ -5,10 +5,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where the records of a stable cluster were. A later observation is compared with it.
+ * Where the records were stored when the cluster was last stable. The operator compares later
+ * observations with it to detect that a pod has lost its data.
  *
  * @param replicas the effective replication factor of each namespace that all nodes had
- * @param containers the ID of each server container, by pod name; memory ends with it
+ * @param containers the ID of each server container, by pod name. A new ID means that the data in
+ *     memory was lost
  * @param pvcs the UIDs of the pods' PVCs, by PVC name
  * @param acrossRacks whether the partition maps showed no two replicas in one rack
  */

@@ -5,8 +5,9 @@ import io.acko.domain.spec.BackupId;
 import java.util.Optional;
 
 /**
- * A backup that does not continue the last good one. It replaces no other, and is restored only by
- * name, until a person confirms it (ADR 0092).
+ * A backup that may lack records of the last good backup, for example because it was taken after a
+ * data loss. Until the user confirms it, it causes no older backup to be deleted, and it is
+ * restored only if the user names it (ADR 0092).
  */
 public record UnconfirmedBackup(BackupId id, BackupState state) {
   /** Parses the form of {@link #text}; empty for empty text. */

@@ -12,8 +12,8 @@ import io.acko.domain.spec.Uid;
 public interface JobRepository {
 
   /**
-   * Reads a Job, then the pods with the owner's {@code BackupJob.OWNER_UID_LABEL}. It uses no
-   * cache, because the absence of both permits the next Job.
+   * Reads a Job, and then the pods with the owner's {@code BackupJob.OWNER_UID_LABEL}. The operator
+   * starts the next Job if it finds neither, so this read must not use a cache.
    */
   Reading<ObservedJob> read(String namespace, String name, Uid owner);
 

@@ -37,9 +37,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
 
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
-  /**
-   * The pod failures that the user can fix during a resume without losing the pod's records.
-   */
+  /** The pod failures that the user can fix during a resume without losing the pod's records. */
   private static final Set<Reason> CURABLE =
       Set.of(
           Reason.OPEN_FILE_LIMIT_TOO_LOW,

@@ -63,7 +63,10 @@ record PodPlacement(
    */
   private record Constraint(String text, boolean appliesToOwnNode, Predicate<JsonObject> allows) {}
 
-  /** Judges the pod that the StatefulSet would create now, in place of the running one. */
+  /**
+   * Returns the placement of the pod that the StatefulSet would create now, in place of the running
+   * one.
+   */
   static PodPlacement ofSuccessor(
       ObservedCluster observed, SchedulingFacts facts, RackStatefulSet set, String pod) {
     SchedulingConstraints template = SuccessorCheck.template(set);

@@ -66,9 +66,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   private static final String WAY_OUT =
       ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested";
 
-  /**
-   * The admission errors after which a preflight pod of another size might still be admitted.
-   */
+  /** The admission errors after which a preflight pod of another size might still be admitted. */
   private static final Set<FailureReason> REFUSALS =
       Set.of(
           FailureReason.QUOTA_EXCEEDED,

@@ -30,7 +30,10 @@ final class PendingPvcDeletions {
         .toList();
   }
 
-  /** The approval is for the last stable cluster, and only while no other node has left it. */
+  /**
+   * Returns whether the restart's approval still holds. It was given for the last stable cluster,
+   * and ends if any other Aerospike node has left since.
+   */
   private static boolean isStillApproved(Disruption restart, DisruptionState state) {
     return state
             .lastStable()

@@ -124,9 +124,7 @@ public final class PvcPolicy implements ReconcilePolicy {
         .toList();
   }
 
-  /**
-   * If the user allows a scale-up to reuse stale PVCs, marks them so that they are wiped first.
-   */
+  /** If the user allows a scale-up to reuse stale PVCs, marks them so that they are wiped first. */
   private static List<WriteStep> discard(ReconcileContext context, RackTopology topology) {
     return topology.statefulSets().stream()
         .filter(set -> set.isObserved() && set.retainedReplicas() < set.target())

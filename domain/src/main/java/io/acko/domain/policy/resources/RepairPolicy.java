@@ -27,17 +27,15 @@ import java.util.stream.Stream;
 /**
  * Keeps the database running while the spec cannot be applied.
  *
- * <p>Two earlier specs matter here. The accepted spec is the last one that passed all checks, and
- * the applied spec is the last one that was rolled out completely.
- *
  * <p>Normally the policies that apply the spec also undo the deletion of an object, or a manual
  * scale-down of a StatefulSet. They do not run while the circuit breaker is open, the spec is
  * invalid or a change waits. This policy then restores what ran before, so that a mistake in the
  * spec and a deleted StatefulSet do not add up to an outage.
  *
- * <p>It builds the objects from the last accepted spec. If that spec is known not to work ({@link
- * Milestones#acceptedSpecFails}), it builds them from the applied spec, which the serving pods ran.
- * It never adds a pod that the cluster did not have.
+ * <p>The policy builds the objects from the accepted spec, which is the last one that passed all
+ * checks. If that spec is known not to work ({@link Milestones#acceptedSpecFails}), it uses the
+ * applied spec, which is the last one that was rolled out completely. It never adds a pod that the
+ * cluster did not have.
  */
 public final class RepairPolicy {
   private static final Duration RECHECK = Duration.ofSeconds(10);

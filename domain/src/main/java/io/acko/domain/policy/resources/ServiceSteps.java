@@ -110,7 +110,10 @@ final class ServiceSteps {
             .isPresent();
   }
 
-  /** Uses the label, because the name of one cluster may be a prefix of another's. */
+  /**
+   * Returns the pod that a Service belongs to. It uses the label and not the name, because one
+   * cluster's name may be a prefix of another's.
+   */
   private static Optional<String> podOf(ObservedObject service) {
     return service.label(ObjectNames.POD_SERVICE_LABEL);
   }

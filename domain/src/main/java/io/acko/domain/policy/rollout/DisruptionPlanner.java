@@ -34,14 +34,17 @@ import java.util.Set;
  * <p>A policy calls {@link #plan} in each reconcile for as long as it needs the disruption, and
  * gets its steps back only after two phases:
  *
- * <ol> <li><b>Record.</b> If all safety checks pass, the disruption is written to the status with
- * the UIDs of its pods, the cluster key and the time. No pod is touched. While it is recorded, the
- * PDB blocks evictions. <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are
- * released if the checks pass, the pod UIDs and the cluster key equal the recorded ones, and the
- * delay in {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value
- * differs, the first phase starts again. The delay usually begins with the first reading of the
- * cluster key, so it overlaps with migrations (ADR 0018). {@link DisruptionCheckResult} has the
- * exceptions. </ol>
+ * <ol>
+ *   <li><b>Record.</b> If all safety checks pass, the disruption is written to the status with the
+ *       UIDs of its pods, the cluster key and the time. No pod is touched. While it is recorded,
+ *       the PDB blocks evictions.
+ *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are released if the
+ *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
+ *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
+ *       the first phase starts again. The delay usually begins with the first reading of the
+ *       cluster key, so it overlaps with migrations (ADR 0018). {@link DisruptionCheckResult} has
+ *       the exceptions.
+ * </ol>
  *
  * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s
  * after a node has stopped. The record is kept in the status so that a new leader knows which pods

@@ -87,10 +87,14 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   /**
    * Returns the first pod to repair, in this order:
    *
-   * <ol> <li>a pod whose server is down; <li>a pod whose server does not serve; <li>a pod that has
-   * formed a separate cluster; <li>a pod whose local volume is lost; <li>a pod that keeps a new
-   * cluster from creating its other pods; <li>a broken pod that is to restart empty, because it
-   * needs all other pods to refill it. </ol>
+   * <ol>
+   *   <li>a pod whose server is down;
+   *   <li>a pod whose server does not serve;
+   *   <li>a pod that has formed a separate cluster;
+   *   <li>a pod whose local volume is lost;
+   *   <li>a pod that keeps a new cluster from creating its other pods;
+   *   <li>a broken pod that is to restart empty, because it needs all other pods to refill it.
+   * </ol>
    */
   Optional<ObservedPod> nextRepair() {
     return first(pod -> pod.server().isKnownToBeDown())
@@ -126,11 +130,15 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * Returns the pods to restart next. Pods that will be scaled down are skipped if possible. The
    * order is:
    *
-   * <ol> <li>An unready pod that is up to date restarts alone, because the others wait until it is
-   * Ready. <li>Pods that lack an Aerospike namespace, because another pod may hold its only
-   * replica. <li>Pods that ran out of free storage blocks, because they can stall migrations and
-   * lack writes. <li>Unready pods, so that a change that does not fix them reaches no healthy pod.
-   * <li>All other pods. </ol>
+   * <ol>
+   *   <li>An unready pod that is up to date restarts alone, because the others wait until it is
+   *       Ready.
+   *   <li>Pods that lack an Aerospike namespace, because another pod may hold its only replica.
+   *   <li>Pods that ran out of free storage blocks, because they can stall migrations and lack
+   *       writes.
+   *   <li>Unready pods, so that a change that does not fix them reaches no healthy pod.
+   *   <li>All other pods.
+   * </ol>
    */
   List<ObservedPod> next() {
     List<ObservedPod> staying =

@@ -114,7 +114,10 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
             .noneMatch(pod -> pod.name().startsWith(set.name() + "-"));
   }
 
-  /** Until its PVCs are marked or deleted, only the StatefulSet shows that they are stale. */
+  /**
+   * Returns whether all PVCs of a removed rack are deleted or marked as stale. Until then the
+   * StatefulSet must stay, because it is the only evidence that their records are outdated.
+   */
   private static boolean arePvcsMarked(ReconcileContext context, RackStatefulSet set) {
     return context.pvcs().all().stream()
         .filter(pvc -> pvc.rack() == set.id() && !pvc.isOfOtherCluster(context.resource().uid()))

@@ -65,7 +65,10 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
                                 List.of(set.scaleTo(rollback.replicas(), rollback.missing())))));
   }
 
-  /** Does not block while the cluster is unstable, because pods may need a repair first. */
+  /**
+   * Verifies the scale-down once the cluster is stable. It returns no wait before that, because a
+   * wait would block the repair of pods.
+   */
   private static Optional<PolicyResult> follow(ReconcileContext context, Disruption scaleDown) {
     return switch (DisruptionGuard.checkStable(context.safety())) {
       case SafetyResult.Unsafe _ -> Optional.empty();

@@ -101,7 +101,8 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Nothing else runs in this reconcile: only the next read shows whether the commands took effect.
+   * Sends the new factors. No later policy writes in this reconcile, because only the next read
+   * shows whether the commands took effect.
    */
   private static PolicyResult setFactors(
       ReconcileContext context,

@@ -23,9 +23,11 @@ import java.util.stream.Stream;
 /**
  * Blocks a spec that would lose data in one of these ways:
  *
- * <ul> <li>It removes an Aerospike namespace that has records. <li>It moves the storage of a
- * namespace that has only one replica. <li>It reverts an edit that added or enlarged data files,
- * although a pod may already use them. </ul>
+ * <ul>
+ *   <li>It removes an Aerospike namespace that has records.
+ *   <li>It moves the storage of a namespace that has only one replica.
+ *   <li>It reverts an edit that added or enlarged data files, although a pod may already use them.
+ * </ul>
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with it.

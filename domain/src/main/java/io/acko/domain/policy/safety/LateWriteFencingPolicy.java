@@ -78,7 +78,10 @@ public final class LateWriteFencingPolicy implements ReconcilePolicy {
         : context.observed().object(ref).map(WritePrecondition::of);
   }
 
-  /** The value is the fenced version, so that the write always changes the object. */
+  /**
+   * Uses the object's current version as the annotation's value, so that the write always changes
+   * the object.
+   */
   private static WriteStep fence(ObjectRef ref, WritePrecondition seen) {
     return new WriteStep.Annotate(ref, ObjectNames.FENCED_VERSION, seen.version().text(), seen);
   }

@@ -30,7 +30,10 @@ public final class AccessAddressPolicy implements ReconcilePolicy {
             .toList());
   }
 
-  /** The addresses must be those that the pod's configuration file has placeholders for. */
+  /**
+   * Returns the pod's access addresses. They follow the spec that its StatefulSet was built from,
+   * so that they match the placeholders in the pod's configuration file.
+   */
   private static Optional<String> addresses(ReconcileContext context, ObservedPod pod) {
     Optional<ReconcileContext> deployed =
         context.topology().forRack(pod.rack()).flatMap(context::withSpecOf);

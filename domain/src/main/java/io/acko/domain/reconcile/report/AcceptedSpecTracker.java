@@ -11,8 +11,12 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Determines {@link Milestones#acceptedSpecFails}. The evidence disappears with the StatefulSet and
- * its pods, which is exactly when the answer is needed, so the status keeps it.
+ * Decides whether the spec that is being rolled out (the accepted spec) is known not to work. If it
+ * is, and a StatefulSet is deleted, the operator restores the StatefulSet from the last fully
+ * applied spec instead.
+ *
+ * <p>The deletion also removes the failing pods that were the evidence. The answer is therefore
+ * computed in advance and stored as {@link Milestones#acceptedSpecFails}.
  */
 final class AcceptedSpecTracker {
   private AcceptedSpecTracker() {}
@@ -44,8 +48,9 @@ final class AcceptedSpecTracker {
   }
 
   /**
-   * A server that has served with another spec may have changed its files in a way that the applied
-   * spec cannot read, for example with a newer version. That also holds if it has crashed since.
+   * Returns whether all servers that serve, or were members, have the applied spec. Only then is it
+   * safe to return to that spec. A server with a newer version, for example, may have written files
+   * that the older version cannot read.
    */
   private static boolean allServeWith(ObservedCluster applied) {
     Collection<Uid> members =
@@ -60,7 +65,10 @@ final class AcceptedSpecTracker {
         .allMatch(pod -> PodFailures.hasRevision(pod, applied.spec(), applied.names()));
   }
 
-  /** The API server rejects the new pod template, or the operator is still holding it back. */
+  /**
+   * Returns whether a StatefulSet still lacks the new pod template, because the API server rejects
+   * it or the operator is waiting.
+   */
   private static boolean isUnwritten(ObservedCluster accepted, ObservedCluster applied) {
     return RackTopology.of(accepted).statefulSets().stream()
         .anyMatch(

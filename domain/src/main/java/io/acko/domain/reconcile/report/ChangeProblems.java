@@ -31,7 +31,10 @@ import java.util.stream.Collectors;
 /** Finds why a change cannot start or finish. */
 final class ChangeProblems {
 
-  /** Fewer failures in a row are common, and need nobody. */
+  /**
+   * From this many failures in a row, the problem is a warning. Fewer are common and need no
+   * action.
+   */
   private static final int LASTING_FAILURES = 3;
 
   private ChangeProblems() {}
@@ -44,7 +47,8 @@ final class ChangeProblems {
             .journal()
             .current()
             .filter(entry -> entry.stage() == Disruption.Stage.STARTED)
-            // The user has answered the failure, and needs to know why the refill waits.
+            // If the user has asked to restart the failed pod with empty storage, report why that
+            // request waits, and not the failure itself.
             .filter(
                 entry ->
                     entry.pods().keySet().stream()
@@ -61,7 +65,8 @@ final class ChangeProblems {
 
   /** Reported first, because every other disruption waits for the lost pod. */
   static Optional<Problem> lostPod(StatusInput input) {
-    // The option of the accepted spec decides, but that spec does not show a pause.
+    // The last accepted spec decides whether lost pods are replaced. A pause shows only in the
+    // current spec, so that is used while the cluster is paused.
     ObservedCluster observed =
         input.observed().spec().paused() ? input.observed() : input.inEffect();
     for (NodeOutage outage : LostPods.candidates(observed, input.operatorState())) {
@@ -121,8 +126,9 @@ final class ChangeProblems {
   }
 
   /**
-   * The operator cannot see a drain that waits, so it reports the refusal all the time. The command
-   * in the message must be valid under {@code next}, the status that contains it.
+   * Reports that the PDB refuses drains because an eviction could lose data. The operator cannot
+   * see whether a drain is waiting, so it always reports this. The command in the message depends
+   * on the status, so it is computed from {@code next}, the status that is about to be written.
    */
   static Optional<Problem> refusedDrains(StatusInput input, ClusterStatus next) {
     ObservedCluster observed = input.inEffect();
@@ -179,7 +185,8 @@ final class ChangeProblems {
   }
 
   /**
-   * The subject is the pod whose server opened the breaker, so that its recovery starts a trial.
+   * Describes the open circuit breaker. If a failing server opened it, that pod is stored as the
+   * problem's subject, so that the operator can retry as soon as the pod recovers.
    */
   private static Problem breakerOpen(StatusInput input, BreakerOpenState open) {
     Optional<Failure> opener = Optional.of(new Failure.PodFailed(open.reason(), open.message()));
@@ -197,7 +204,10 @@ final class ChangeProblems {
     return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
   }
 
-  /** A new failure drops the subject, or its recovery would start a trial in every reconcile. */
+  /**
+   * Returns the pod that the stored problem names, unless there has been a new failure. Keeping a
+   * recovered pod as the subject would then trigger a retry in every reconcile.
+   */
   private static String formerSubject(StatusInput input) {
     CircuitBreaker before = input.before().breaker();
     if (before.openCount() != input.breaker().openCount()

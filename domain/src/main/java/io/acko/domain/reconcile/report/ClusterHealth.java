@@ -71,7 +71,10 @@ record ClusterHealth(
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
-  /** Only {@code configPending} refers to {@code requested}, which may not be in effect. */
+  /**
+   * Compares the cluster with the spec that is in effect. Only {@code configPending} is computed
+   * from {@code requested}, the user's latest spec.
+   */
   static ClusterHealth of(
       ObservedCluster observed, ClusterSpec requested, Instant now, ComputationCache cache) {
     ClusterSpec spec = observed.spec();
@@ -115,7 +118,10 @@ record ClusterHealth(
         && RackTopology.of(observed).pods().isEmpty();
   }
 
-  /** Includes the servers that still run although their StatefulSet has shrunk. */
+  /**
+   * Counts the pods to remove, including those that still run although their StatefulSet has
+   * shrunk.
+   */
   private static int surplus(ObservedCluster observed) {
     RackTopology topology = RackTopology.of(observed);
     long scaledDown =
@@ -155,7 +161,8 @@ record ClusterHealth(
               .object(observed.names().configMap(rack.id()))
               .map(map -> map.body().map("data"))
               .orElse(JsonObject.EMPTY);
-      // While a factor is deferred, a pod has the hash of the spec but not all of its values.
+      // If the ConfigMap does not have the desired replication factor yet, the rack's pods count as
+      // pending even if their configuration hash matches.
       if (!ReplicationFactors.of(spec)
           .differFrom(cache.get(new Computation.FactorsInFile(files)))) {
         hashes.put(rack.id(), ServerConfig.of(spec, rack).hash(observed.names()));

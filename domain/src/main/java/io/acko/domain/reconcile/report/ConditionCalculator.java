@@ -53,7 +53,9 @@ final class ConditionCalculator {
     return calculator.conditions;
   }
 
-  /** The most severe problem gives the reason. */
+  /**
+   * Sets a condition from the problems that belong to it. The most severe problem gives the reason.
+   */
   private void problems(ConditionType type) {
     List<Problem> problems =
         next.problems().stream()
@@ -65,7 +67,7 @@ final class ConditionCalculator {
     }
     Problem first = problems.getFirst();
     boolean plannedDowntime = first.is(Category.DATA_UNAVAILABLE) && !first.needsPerson();
-    // These messages contain their advice.
+    // These messages already include advice, so the problem's action is not appended.
     boolean complete =
         type == ConditionType.DISRUPTION_BLOCKED
             || type == ConditionType.SPEC_WARNINGS
@@ -181,7 +183,10 @@ final class ConditionCalculator {
     }
   }
 
-  /** Present only while the spec has {@code bootstrap}. It keeps saying how that ended. */
+  /**
+   * Sets the condition {@code Bootstrapped} if the spec has {@code bootstrap}. Once the initial
+   * restore has ended, the condition keeps its final reason and message.
+   */
   private void bootstrap() {
     Optional<Condition> ended = input.before().trueCondition(ConditionType.BOOTSTRAPPED);
     BootstrapState.of(input.inEffect())
@@ -224,7 +229,8 @@ final class ConditionCalculator {
   }
 
   private void put(ConditionType type, Status status, String reason, String message) {
-    // The time until a wait is overdue starts after an expected wait.
+    // Whether a wait is overdue is measured from the transition time. An expected wait, such as for
+    // a maintenance window, must not count, so the time is reset when one starts or ends.
     boolean otherWait =
         type == ConditionType.DISRUPTION_BLOCKED
             && input.before().problem(Category.EXPECTED_WAIT).isPresent()

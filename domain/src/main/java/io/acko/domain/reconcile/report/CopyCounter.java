@@ -26,13 +26,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Counts the complete copies of each namespace from the partition maps, which every observation
- * has.
+ * Counts how many complete copies of each Aerospike namespace are on running servers.
  *
- * <p>A server lists a partition in its map if it is the acting master, or a replica that awaits no
- * migration (server 8.1.2). An acting master is complete unless all replicas had left or the
- * cluster was split. The maps do not show that, so it is taken from the nodes that left since the
- * cluster was last stable.
+ * <p>Each server reports a partition map. The map lists the partitions for which the server is the
+ * acting master, or a replica with no migration pending (server 8.1.2). Each listed partition
+ * normally counts as one complete copy.
+ *
+ * <p>An acting master can be incomplete if all replicas had left or the cluster was split. The maps
+ * do not show that. The class infers it from the nodes that left since the cluster was last stable,
+ * and then reports the count as unknown.
  */
 final class CopyCounter {
   private final StatusInput input;
@@ -110,7 +112,10 @@ final class CopyCounter {
     return count(maps, migrating, uncountedServers(stable), medium(namespace, storage));
   }
 
-  /** The next rebalance drops the surplus replicas at once, and may already have been requested. */
+  /**
+   * Returns whether the replication factor is being lowered. The extra replicas cannot be counted,
+   * because the next rebalance drops them at once.
+   */
   private static boolean dropsReplicas(ObservedNamespace namespace) {
     int effective = namespace.replicationFactor().known().orElse(0);
     return namespace.configuredReplicationFactor().known().orElse(effective) < effective;
@@ -140,7 +145,8 @@ final class CopyCounter {
           ? new Copies.Counted(complete, medium, List.of())
           : new Copies.Unknown(uncounted.getFirst() + " may be running outside the cluster");
     }
-    // After a split that was not observed, a migrating server may have writes that its map omits.
+    // A migrating server is listed too. After a network split that the operator missed, it may have
+    // the only copy of a write to a partition that its map does not list.
     List<String> soleHolders =
         maps.entrySet().stream()
             .filter(
@@ -155,7 +161,10 @@ final class CopyCounter {
         Stream.concat(soleHolders.stream(), uncounted.stream()).sorted().toList());
   }
 
-  /** Returns why the maps are not those of all members of one cluster. */
+  /**
+   * Returns why the partition maps cannot be trusted; empty if they come from all members of one
+   * cluster.
+   */
   private Optional<String> outdatedMaps() {
     if (servers.isEmpty()) {
       return Optional.of("no server responds");
@@ -187,7 +196,8 @@ final class CopyCounter {
     }
     boolean migrating =
         !servers.values().stream().allMatch(node -> node.migrations().partitionsRemaining().is(0L));
-    // The nodes of a split stay ready and respond, so they are not listed as lost.
+    // During a network split the nodes stay ready, so none is listed as lost. The sign of a past
+    // split is a new cluster key with the same members.
     boolean formedAgain =
         lost.isEmpty()
             && servers.keySet().equals(stable.pods().keySet())
@@ -224,15 +234,18 @@ final class CopyCounter {
     return switch (pod.server()) {
       case READY, JOINING -> true;
       case RUNNING -> isSameRun(pod, stable) || !isKnownToBeStarting(pod);
-      // A former member has started, so this state comes from an outdated cache.
+      // If the pod was a member, its server has started, and ABSENT comes from an outdated cache.
       case ABSENT -> pod.uid().equals(stable.pods().get(pod.name()));
-      // A machine that the other nodes, the operator and Kubernetes have all lost counts as
-      // stopped.
+      // A server counts as stopped if neither the other nodes, the operator nor Kubernetes can
+      // reach it.
       case ENDED, UNKNOWN -> false;
     };
   }
 
-  /** A starting server refuses connections or has no map. One that is cut off may serve. */
+  /**
+   * Returns whether the server refuses connections or answers without a map, as it does while
+   * starting. A server that is merely unreachable may be serving clients.
+   */
   private boolean isKnownToBeStarting(ObservedPod pod) {
     return observed
         .node(pod.name())
@@ -241,7 +254,11 @@ final class CopyCounter {
         .orElse(true);
   }
 
-  /** A server knows only whether it has files. Each pod runs the applied or the desired volumes. */
+  /**
+   * Returns where the namespace is stored. A server reports only whether it uses files or devices,
+   * so the spec must show whether they are on PVCs. Both the applied and the desired spec are
+   * checked, because a pod can run either.
+   */
   private Copies.Medium medium(String namespace, List<ObservedStorageUsage> storage) {
     if (storage.stream().allMatch(one -> one.files() + one.devices() == 0)) {
       return Copies.Medium.MEMORY;

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 final class DataProblems {
   private DataProblems() {}
 
-  /** While an outage lasts, the advice is that for its cause, so the two cannot conflict. */
+  /**
+   * Returns the problems. If a failing pod causes an outage, the outage gets that pod's advice, so
+   * that the user does not see two conflicting actions.
+   */
   static List<Problem> of(StatusInput input, List<Problem> podProblems, PlannedChange planned) {
     Optional<Problem> cause = podProblems.stream().filter(Problem::needsPerson).findFirst();
     Optional<Problem> loss =
@@ -46,7 +49,10 @@ final class DataProblems {
         .toList();
   }
 
-  /** The application fills a cache again, so there is nothing to check or restore. */
+  /**
+   * Returns whether only caches lost records. That is not reported, because the application fills a
+   * cache again.
+   */
   private static boolean concernsOnlyCaches(StatusInput input, PossibleDataLoss loss) {
     return input.inEffect().resource().lifecycle().cacheNamespaces().containsAll(loss.namespaces());
   }
@@ -108,7 +114,10 @@ final class DataProblems {
             .noneMatch(problem -> problem.is(Category.MEMBER) && problem.subject().equals(pod));
   }
 
-  /** A node that is only slow to answer the operator stays in the cluster of the others. */
+  /**
+   * Returns whether the responding nodes count all servers as members. A server that does not
+   * answer the operator is then only slow, and has not left.
+   */
   private static boolean areAllCounted(ObservedCluster observed) {
     List<AerospikeEndpoint> servers = observed.servers();
     List<Integer> sizes =

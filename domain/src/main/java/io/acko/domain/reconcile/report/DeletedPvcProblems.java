@@ -12,7 +12,10 @@ import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Finds the PVCs that were deleted and that only their pod still keeps. */
+/**
+ * Warns about PVCs that were deleted while their pod is running. Kubernetes keeps such a PVC only
+ * as long as the pod exists, so its data is lost at the next pod deletion.
+ */
 final class DeletedPvcProblems {
 
   private DeletedPvcProblems() {}
@@ -49,7 +52,10 @@ final class DeletedPvcProblems {
         .toList();
   }
 
-  /** The operator deletes a local PVC together with its pod. */
+  /**
+   * Returns whether the operator is replacing the pod. It may then have deleted a local PVC on
+   * purpose.
+   */
   private static boolean isBeingReplaced(StatusInput input, ObservedPod pod) {
     return input.operatorState().journal().active().stream()
         .anyMatch(entry -> pod.uid().equals(entry.pods().get(pod.name())));
@@ -67,7 +73,7 @@ final class DeletedPvcProblems {
     if (pvc.isErasedWhenNew(observed) || pvc.volumeName().isEmpty()) {
       return "take a backup, delete the pod, and restore the backup";
     }
-    // Without the UID of the old PVC, the volume is reserved for the next one of the same name.
+    // Clearing the UID in claimRef reserves the volume for the next PVC of the same name.
     String patch =
         "kubectl patch pv %s -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\",\"claimRef\":{\"uid\":null}}}'"
             .formatted(ShellWord.of(pvc.volumeName().orElseThrow()));

@@ -31,7 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the Kubernetes Events of a cluster. Uses ACKO's event reasons where they exist. */
+/**
+ * Creates the Kubernetes Events of a cluster. Uses the Go operator's event reasons where they
+ * exist.
+ */
 public final class EventFactory {
 
   private EventFactory() {}
@@ -94,7 +97,8 @@ public final class EventFactory {
           case PERMANENT_ERROR -> BreakerOpenCause.PERMANENT_ERROR.text();
           case CONSECUTIVE_FAILURES -> "CircuitBreakerActive";
         };
-    // A pod needs some time to fail again, so a retry may close the breaker in between.
+    // A pod takes some time to fail again, so a retry may close and reopen the breaker. Using the
+    // reason as the key avoids a new event each time.
     String state =
         opened.reason().concernsPod()
             ? opened.reason() + "/" + input
@@ -220,7 +224,8 @@ public final class EventFactory {
         .ifPresent(
             ended ->
                 events.add(ClusterEvent.normal("Bootstrapped", ended.message(), "bootstrapped")));
-    // Users may believe that their data is protected, although the cluster works as it can.
+    // Ignored access control does not harm the cluster. It still gets a Warning, because users may
+    // believe that their data is protected.
     after
         .problem(Category.ACCESS_CONTROL)
         .filter(_ -> before.problem(Category.ACCESS_CONTROL).isEmpty())

@@ -76,7 +76,7 @@ final class FeatureProblems {
             .retries()
             .monitoringProblem()
             .map(write -> new Problem(Reason.MONITORING_FAILED, write.subject(), write.message()))
-            // A write that was not retried is not known to work again.
+            // This reconcile did not retry the write, so the earlier failure stays reported.
             .or(
                 () ->
                     input
@@ -142,7 +142,10 @@ final class FeatureProblems {
     return Stream.of(addresses.split(" ", -1)).sorted().toList();
   }
 
-  /** Judges by the newest backup with a result. A backup that is being retried has none yet. */
+  /**
+   * Returns a problem if the newest finished backup has failed. A backup that is being retried is
+   * not finished.
+   */
   private static Optional<Problem> backup(ObservedCluster observed) {
     return observed.kubernetes().backups().stream()
         .filter(BackupResource.Backup.class::isInstance)
@@ -159,7 +162,8 @@ final class FeatureProblems {
 
   private static Problem backupFailure(String name, CircuitBreaker breaker) {
     Optional<FailureReason> reason = RemediationHints.lastReason(breaker);
-    // The error of a tool can be long and has its cause at the end.
+    // The reason goes first, because a tool's error can be long and names its cause only at the
+    // end.
     String cause = reason.map(one -> one.text() + ": ").orElse("");
     return new Problem(
             Reason.BACKUP_FAILED,

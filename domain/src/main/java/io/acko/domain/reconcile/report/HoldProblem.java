@@ -22,11 +22,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports a hold of migrations. A short hold is routine. A long one needs a person, because it does
- * not end by itself, and some records lack a replica for as long as it lasts.
+ * Reports a hold: the Aerospike nodes pause migrations while a pod is away, because they have no
+ * room for a copy of its records.
+ *
+ * <p>A short hold is routine. A long one is a warning, because some records lack a replica while it
+ * lasts, and by default it has no deadline.
  */
 final class HoldProblem {
-  /** Enough to provide a machine, pull the image and attach the volumes. */
+  /**
+   * How long a pod may be away without a warning. It is enough to provide a machine, pull the image
+   * and attach the volumes.
+   */
   private static final Duration LONGEST_ROUTINE_ABSENCE = Duration.ofMinutes(15);
 
   private HoldProblem() {}
@@ -38,7 +44,8 @@ final class HoldProblem {
     }
     Duration limit = MigrationHold.current(input.observed());
     List<String> absent = absentPods(input);
-    // The records of a removed pod fit, so the operator is already ending such a hold.
+    // A scale-down starts only if the records fit. A hold during one is not reported, because the
+    // operator is already ending it.
     boolean isRemoval = input.operatorState().journal().scaleDown().isPresent();
     if (absent.isEmpty() || limit.isZero() || isRemoval) {
       return Optional.empty();
@@ -59,7 +66,10 @@ final class HoldProblem {
             .withAction(waysOut(input, absent)));
   }
 
-  /** The list of lost nodes is the second choice, because it keeps those that have returned. */
+  /**
+   * Returns the pods that are away. The list of lost nodes is only a fallback, because it also
+   * contains nodes that have returned.
+   */
   private static List<String> absentPods(StatusInput input) {
     return AbsentMembers.of(input.safety())
         .map(AbsentMembers::pods)
@@ -70,7 +80,10 @@ final class HoldProblem {
                     .toList());
   }
 
-  /** A server that loads its records is on its way back, even if that takes long. */
+  /**
+   * Returns whether the pod has been away for too long. A server that is loading its records is not
+   * late, because that can take hours.
+   */
   private static boolean isLate(StatusInput input, PlannedChange planned, String name) {
     Optional<ObservedPod> pod = input.observed().pod(name);
     if (pod.filter(planned::isInColdStart).isPresent()) {

@@ -25,16 +25,14 @@ final class IncompleteClusterProblem {
 
   private IncompleteClusterProblem() {}
 
-  /**
-   * Returns the problem, unless the cluster serves, or would not serve without a minimum either.
-   */
+  /** Returns the problem if min-cluster-size is what keeps the cluster from serving. */
   static Optional<Problem> of(StatusInput input) {
     ObservedCluster observed = input.inEffect();
     List<AerospikeNodeInfo> nodes =
         observed.pods().stream()
             .flatMap(pod -> observed.node(pod.name()).known().stream())
             .toList();
-    // A resume reports the pods that it waits for by itself.
+    // A resume from hibernation has its own message about the missing pods.
     if (input.operatorState().hibernation().isPresent()
         || !nodes.stream().allMatch(node -> node.membership().member().is(false))) {
       return Optional.empty();

@@ -17,9 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Computes {@code status.internal.members}. A node is listed from when it has joined the cluster
- * until the operator restarts or removes its pod or the PDB allows its eviction, so planned changes
- * are never reported as problems.
+ * Computes {@code status.internal.members}, from which the operator reports Aerospike nodes that go
+ * missing unexpectedly.
+ *
+ * <p>A node is listed once it has joined the cluster. Its entry is dropped when the operator
+ * restarts or removes its pod, or when the pod is evicted with the PDB's permission. A planned
+ * change is therefore never reported as a missing node.
  */
 final class MemberTracker {
   private final ObservedCluster observed;
@@ -47,7 +50,10 @@ final class MemberTracker {
     return members;
   }
 
-  /** A ready pod without an entry has joined earlier, for example before the status was lost. */
+  /**
+   * Returns the pod's entry before this observation. A ready pod without an entry is assumed to
+   * have joined earlier, for example before the status was lost.
+   */
   private Optional<Member> previous(String name) {
     Member stored = observed.status().members().get(name);
     if (stored != null && (stored.isMissing() || !wasStoppedAsPlanned(name, stored.pod()))) {
@@ -91,14 +97,18 @@ final class MemberTracker {
     if (!pod.get().isServerReady()) {
       return State.LEFT; // The server has restarted.
     }
-    // Sizes, because the keys also differ for a moment whenever another node joins or leaves.
+    // A split is detected by cluster size and not by cluster key, because the keys also differ
+    // briefly whenever a node joins or leaves.
     long members = respondingMembers().count();
     return member.isMissing() || (members > 1 && !hasMajority(name, members))
         ? State.SPLIT
         : State.JOINED;
   }
 
-  /** Returns whether the pod is in one cluster with the members and with most serving nodes. */
+  /**
+   * Returns whether the pod's cluster contains all responding members, and a majority of the
+   * serving nodes.
+   */
   private boolean hasJoined(ObservedPod pod) {
     long serving = observed.pods().stream().filter(this::serves).count();
     return serves(pod)
@@ -120,7 +130,10 @@ final class MemberTracker {
         && !isOnLostNode(name, uid);
   }
 
-  /** Deleting such a pod stops nothing, because no kubelet acts on it. */
+  /**
+   * Returns whether the pod's Kubernetes node is lost. Deleting such a pod is not a planned stop,
+   * because no kubelet acts on the deletion.
+   */
   private boolean isOnLostNode(String name, Uid uid) {
     return observed
         .pod(name)

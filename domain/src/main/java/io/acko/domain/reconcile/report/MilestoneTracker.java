@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Updates the {@link Milestones} after a reconcile. */
+/**
+ * Updates the {@link Milestones} after a reconcile: the times and facts that later reconciles need,
+ * such as when a rolling restart began.
+ */
 final class MilestoneTracker {
   private MilestoneTracker() {}
 
@@ -34,7 +37,8 @@ final class MilestoneTracker {
         before
             .stallStart()
             .filter(start -> !start.isAfter(now))
-            // Each attempt to end the stall gets this much time.
+            // When migrations have stalled for this long, the operator tries to restart them. The
+            // timer then starts again, which spaces the attempts.
             .filter(start -> now.isBefore(start.plus(StalledMigrations.STALL_THRESHOLD)))
             .or(() -> Optional.of(now))
             .filter(_ -> StalledMigrations.isStalled(input.observed())),
@@ -44,7 +48,10 @@ final class MilestoneTracker {
         AcceptedSpecTracker.fails(input, completed));
   }
 
-  /** Unflushed writes and the records of a cache are no reason to keep older backups. */
+  /**
+   * Returns the time of a data loss after which older backups must be kept. The loss of only the
+   * last unflushed writes, or of a cache, does not count.
+   */
   private static Optional<Instant> lossTime(StatusInput input) {
     LifecycleSettings lifecycle = input.inEffect().resource().spec().lifecycle();
     return input
@@ -68,7 +75,10 @@ final class MilestoneTracker {
         .flatMap(RestartHistory::reason);
   }
 
-  /** Does not wait for ignored pods, which may never start. */
+  /**
+   * Returns whether the rolling restart is over. Pods that {@code maxIgnorablePods} covers are not
+   * awaited, because they may never start.
+   */
   private static boolean isRestartFinished(StatusInput input, ClusterHealth health) {
     DisruptionState state = input.operatorState().disruption();
     Set<String> ignored = input.safety().ignored();

@@ -30,17 +30,24 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Computes the usage and the capacity problems of each namespace. Every value has a hysteresis, so
- * that steady client load changes nothing.
+ * Computes the usage and the capacity problems of each Aerospike namespace. A stored value is
+ * updated only when the measurement has moved by a minimum step, so that ordinary client load
+ * causes no status writes.
  */
 public final class NamespaceStatusCalculator {
   /** The change of usage, in percentage points, that is worth a status write. */
   private static final int USAGE_STEP = 5;
 
-  /** Below this count each record is worth a status write, because a new user looks for it. */
+  /**
+   * Below this record count every change is written, because a new user expects to see the first
+   * records.
+   */
   public static final int EXACT_RECORDS = 10;
 
-  /** A change of the record count is worth a status write from this number and this fraction. */
+  /**
+   * A larger record count is updated once it has changed by both this number and {@link
+   * #RECORD_STEP}.
+   */
   private static final int MIN_RECORD_STEP = 1000;
 
   private static final double RECORD_STEP = 0.1;
@@ -86,7 +93,10 @@ public final class NamespaceStatusCalculator {
     return of(observed, before, /* exact= */ false);
   }
 
-  /** With {@code exact}, also a small change of the record count is taken over. */
+  /**
+   * Returns the status of each namespace. With {@code exact}, even a small change of the record
+   * count is included.
+   */
   static SortedMap<String, NamespaceStatus> of(
       ObservedCluster observed, SortedMap<String, NamespaceStatus> before, boolean exact) {
     SortedMap<String, List<Node>> byNamespace = new TreeMap<>();
@@ -134,7 +144,8 @@ public final class NamespaceStatusCalculator {
     DiskPeak peak = before.map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
     long copyBytes = peak.copyBytes();
     long nodeBytes = peak.nodeBytes();
-    // A cold start does not load the partitions that a node held only during a migration.
+    // The peak per copy is updated only in a stable cluster. During a migration a node holds extra
+    // partitions, which it would not load after a restart.
     boolean stable =
         isSettled() && observed.status().trueCondition(ConditionType.RECONCILING).isEmpty();
     for (Node node : nodes) {
@@ -155,12 +166,16 @@ public final class NamespaceStatusCalculator {
     if (nodeBytes == 0) {
       return peak;
     }
-    // Each step of the usage writes the status, so the used bytes need no steps of their own.
+    // The used bytes are updated only when the status is written anyway. Every large change of the
+    // usage causes such a write.
     long usedBytes = exact && isSettled() ? peakUsedBytes(peak.usedBytes()) : peak.usedBytes();
     return new DiskPeak(copyBytes, nodeBytes, usedBytes, hasLargeTruncation(peak));
   }
 
-  /** The answer stays true until no server of the stable cluster reports a truncation. */
+  /**
+   * Returns whether a truncation has removed many records. Once true, the answer stays true until
+   * the cluster is stable and no server reports a truncation.
+   */
   private boolean hasLargeTruncation(DiskPeak stored) {
     boolean isTruncated = nodes.stream().anyMatch(node -> node.storage().contents().truncated());
     if (before.isEmpty()) {
@@ -181,7 +196,9 @@ public final class NamespaceStatusCalculator {
   }
 
   /**
-   * A fall is forgotten while no server reports a removal, because expired records do not return.
+   * Returns the peak size of one copy of the records. If no server reports deletes, the current
+   * size is the peak. Any decrease then came from expired records, which a restart does not bring
+   * back.
    */
   private long peakUsedBytes(long stored) {
     long used = usedByOneCopy();
@@ -281,7 +298,8 @@ public final class NamespaceStatusCalculator {
       return Optional.of(
           data >= NEARLY_FULL * WARNING_END ? Reason.NEARLY_FULL : Reason.INDEXES_NEARLY_FULL);
     }
-    // Stop-writes and evictions are reported themselves.
+    // A full node is already reported as stop-writes or record eviction, and needs no further
+    // warning.
     if (previous.isEmpty() && nodes.stream().anyMatch(node -> node.namespace().isFull())) {
       return Optional.empty();
     }
@@ -296,7 +314,8 @@ public final class NamespaceStatusCalculator {
   }
 
   /**
-   * Returns the loss of a node that would stop the writes to a namespace this many times as large.
+   * Returns a forecast in which losing one node stops writes, if there is one. The current usage is
+   * first multiplied by {@code growth}.
    */
   static Optional<Assessment> nodeLoss(ObservedCluster observed, String name, double growth) {
     List<String> pods = observed.pods().stream().map(ObservedPod::name).toList();
@@ -313,7 +332,10 @@ public final class NamespaceStatusCalculator {
         .findFirst();
   }
 
-  /** A cache is meant to stay at its eviction threshold. */
+  /**
+   * Returns whether record eviction keeps the usage below the stop-writes limit. That is normal for
+   * a cache, so it needs no warning.
+   */
   private static boolean isLimitedByEviction(Node node) {
     long threshold = node.storage().settings().getOrDefault(CapacitySetting.EVICT_USED, 0L);
     return evicts(node, CapacitySetting.EVICT_USED)

@@ -14,7 +14,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds what the Kubernetes cluster does against the PDB: a policy, or a second PDB. */
+/**
+ * Finds two things that keep the operator's PDB from working: an admission policy that does not let
+ * it block evictions, and a second PDB that selects the same pods.
+ */
 final class PdbProblems {
   private static final ObjectKind PDB = ObjectKind.POD_DISRUPTION_BUDGET;
 
@@ -24,7 +27,10 @@ final class PdbProblems {
     return Stream.of(denied(input), several(input)).flatMap(Optional::stream).toList();
   }
 
-  /** Most reconciles do not send the closed PDB, so a denial is reported until one is admitted. */
+  /**
+   * Reports that admission denied a PDB that blocks evictions. Most reconciles do not test that, so
+   * the problem stays until such a PDB is admitted.
+   */
   private static Optional<Problem> denied(StatusInput input) {
     if (input.observed().spec().disruptionBudgetDisabled()) {
       return Optional.empty();
@@ -54,7 +60,8 @@ final class PdbProblems {
       if (listed.isEmpty()) {
         return input.before().problem(Reason.SEVERAL_PDBS);
       }
-      // The list can still contain a PDB that the operator has deleted, but the cache is current.
+      // The operator's own PDBs are taken from the informer cache, because this list can still
+      // contain one that it has deleted.
       List<String> others =
           names(listed.get().stream().filter(one -> !observed.names().isOperatorPdb(one.ref())));
       List<String> own = names(ownPdbs(observed).filter(one -> one.selects(pod.labels())));

@@ -26,17 +26,20 @@ import java.util.stream.Stream;
 /**
  * Computes the phase of a cluster and the reason for it.
  *
- * @param quoted the problems with whose messages the reason starts
+ * @param quoted the problems whose messages are already at the start of {@code reason}
  */
 record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) {
   private PhaseCalculator(ClusterPhase phase, String reason) {
     this(phase, reason, List.of());
   }
 
-  /** A foreign node, missing members and the problems of pods are reported in every phase. */
+  /**
+   * Computes the phase. In every phase, the reason also names failing pods, missing members, and
+   * any Aerospike node that is not a pod of this cluster (a foreign node).
+   */
   static PhaseCalculator of(StatusInput input, ClusterHealth health, List<Problem> podProblems) {
     PhaseCalculator main = compute(input, health);
-    // The check of the cluster size describes a foreign node itself.
+    // The message about a wrong cluster size already names the foreign node.
     Stream<String> foreignNode =
         main.quoted.stream().anyMatch(wait -> wait.reason() == Reason.CLUSTER_SIZE_MISMATCH)
             ? Stream.empty()
@@ -75,8 +78,9 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
   }
 
   /**
-   * A hibernated cluster is Ready too, because it matches its spec and tools wait for Ready. So is
-   * a paused one that would be Ready without the pause.
+   * Returns the value of the condition {@code Ready}. A hibernated cluster is Ready, because it
+   * matches its spec and tools wait for that condition. A paused cluster is Ready if it would be
+   * without the pause.
    */
   boolean isReady(StatusInput input, ClusterHealth health) {
     if (phase == ClusterPhase.PAUSED) {
@@ -88,7 +92,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
         : phase == ClusterPhase.COMPLETED && !health.rejectsWrites();
   }
 
-  /** The health of a paused cluster refers to the last valid spec, and shows no later edit. */
+  /**
+   * Returns whether a change is waiting for the pause to end. {@link ClusterHealth} cannot show
+   * that, because it compares a paused cluster with the last valid spec.
+   */
   private static boolean pauseDelaysChange(StatusInput input) {
     // A hibernated cluster keeps the spec with which it stopped as the applied one.
     Optional<JsonObject> reached =
@@ -100,8 +107,8 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
   }
 
   /**
-   * Once the backoff has passed without a new failure, the progress is more useful than the
-   * failure.
+   * Returns whether the status should show the last failure. After the backoff has passed without a
+   * new failure, it shows the progress instead.
    */
   static boolean isRetrying(StatusInput input) {
     return input.breaker().state() instanceof BreakerClosedState closed
@@ -109,7 +116,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
             || input.mode() instanceof ReconcileMode.BreakerBlocked);
   }
 
-  /** A cluster whose spec is applied is not complete until it has the data of its bootstrap. */
+  /**
+   * Keeps the phase from being {@code Completed} until the restore of {@code spec.bootstrap} has
+   * ended.
+   */
   PhaseCalculator withBootstrap(StatusInput input) {
     Optional<BootstrapState> bootstrap = input.unfinishedBootstrap();
     if (bootstrap.isEmpty() || phase != ClusterPhase.COMPLETED) {

@@ -19,14 +19,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether the pods that are away or starting do so as planned. Such work raises no alarm,
- * however long it takes, while it makes progress.
+ * Distinguishes planned absences of pods from failures. A restart or scaling by the operator is
+ * planned, and so is an eviction that the PDB allowed. A planned change raises no alarm as long as
+ * it makes progress. Without progress it becomes overdue.
  */
 final class PlannedChange {
-  /** After this long without progress, a change is overdue. No safety check is skipped. */
+  /**
+   * After this long without progress, a change is reported as overdue. It still waits for its
+   * safety checks.
+   */
   static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
 
-  /** A server opens no port during its cold start, so its progress cannot be observed. */
+  /**
+   * How long a starting server may take to load its records. It opens no port meanwhile, so its
+   * progress cannot be observed.
+   */
   private static final Duration LONGEST_COLD_START = Duration.ofHours(4);
 
   private final StatusInput input;
@@ -50,7 +57,9 @@ final class PlannedChange {
         && input.observed().pods().stream().noneMatch(PlannedChange::hasFailed);
   }
 
-  /** Returns whether the absences are planned, and the pods are returning without a person. */
+  /**
+   * Returns whether the absences are planned, and the pods are returning without the user's help.
+   */
   boolean isOnTrack() {
     return explainsAllAbsences()
         && podProblems.stream().noneMatch(this::delaysReturn)
@@ -120,7 +129,10 @@ final class PlannedChange {
         && (isYoungerThan(OVERDUE_AFTER, pod) || (pod.isServerReady() && !hasMigrationStalled()));
   }
 
-  /** A scale-up has no journal entry that could become overdue. */
+  /**
+   * Returns whether migrations have made no progress for too long. This is how a stuck scale-up is
+   * detected, because the status records no start time for it.
+   */
   private boolean hasMigrationStalled() {
     return migration
         .filter(last -> !input.now().isBefore(last.lastChecked().plus(OVERDUE_AFTER)))
@@ -136,7 +148,10 @@ final class PlannedChange {
         && isYoungerThan(LONGEST_COLD_START, pod);
   }
 
-  /** Resumed servers wait for each other, so a single one that cannot start stops the progress. */
+  /**
+   * Returns whether the cluster is resuming from hibernation and all its servers run. They wait for
+   * each other, so one that cannot start stops the progress of all.
+   */
   private boolean isResumingUnhindered() {
     Optional<HibernationState> hibernation = input.operatorState().hibernation();
     if (hibernation.isEmpty() || input.observed().resource().lifecycle().isHibernated()) {

@@ -19,7 +19,8 @@ final class PodProblems {
   private PodProblems() {}
 
   /**
-   * A missing member gets the advice for its cause, if that is known, so the two cannot conflict.
+   * Returns the problems. If a pod's failure explains why its Aerospike node is missing, both
+   * problems get the pod's advice, so that the user does not see conflicting actions.
    */
   static List<Problem> of(
       StatusInput input, List<Problem> ofPods, SortedMap<String, Member> members) {
@@ -37,7 +38,9 @@ final class PodProblems {
     return all;
   }
 
-  /** Completes the commands in the action of a reason, which cannot name the pod. */
+  /**
+   * Inserts the names of the pod and the cluster into the commands of a general piece of advice.
+   */
   static String withNames(String action, String pod, ClusterKey key) {
     return action
         .replaceAll("kubectl (describe pod|logs)", "$0 " + pod + " -n " + key.namespace())
@@ -77,7 +80,10 @@ final class PodProblems {
         .map(reason -> new Problem(reason, pod, pod + " " + state + node));
   }
 
-  /** The operator restores removed members in every other mode, so only a pause needs a person. */
+  /**
+   * Reports the pods of a paused cluster whose StatefulSet was deleted or scaled down. Without the
+   * pause, the operator would restore them.
+   */
   private static Stream<Problem> notRestored(StatusInput input) {
     ObservedCluster observed = input.inEffect();
     if (!(input.mode() instanceof ReconcileMode.Paused)

@@ -108,9 +108,10 @@ final class PodStatusCalculator {
   }
 
   /**
-   * The entries change only together with the rollout's record, so they cost no status write of
-   * their own. They are stored as pending first, because the plan is gone once the pods have the
-   * new hash.
+   * Returns the parameters of the pod's last dynamic configuration change. They are stored as
+   * pending when the change starts, because they can no longer be computed once the pod has the new
+   * configuration hash. They change only together with the stored rollout, so they cause no extra
+   * status write.
    */
   private static List<DynamicConfigChange> dynamicConfigChanges(
       StatusInput input, Optional<DynamicConfigPlan> plan, ObservedPod pod) {
@@ -135,7 +136,8 @@ final class PodStatusCalculator {
                                 .configHash()
                                 .equals(rollout.desiredHashes().get(pod.name())))
                 .isPresent();
-    // Without its entry, a later manual change to the same value is not taken for the operator's.
+    // Drop the entry of a limit that was set back. Otherwise a later manual change to the same
+    // value would be mistaken for the operator's.
     List<DynamicConfigChange> restored = RevertedLimit.restored(input.inEffect(), pod);
     return before.stream()
         .filter(change -> !restored.contains(change))

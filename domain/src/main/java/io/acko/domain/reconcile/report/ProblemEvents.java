@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Creates one Warning for each new problem that needs a person, and the events for their ends. */
+/**
+ * Compares two statuses, and creates a Warning event for each new problem that needs the user's
+ * attention. Some kinds of problem, such as stop-writes, also get a Normal event when they end.
+ */
 record ProblemEvents(ClusterStatus before, ClusterStatus after) {
 
   /** Pods that get the same problem together share one event. */
@@ -31,7 +34,10 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
         .toList();
   }
 
-  /** A usage that falls because records are evicted is no recovery. */
+  /**
+   * Returns whether a capacity warning ended only because the namespace now evicts records or
+   * rejects writes. That is not reported as a recovery.
+   */
   private boolean stillLacksRoom(Problem problem) {
     return problem.is(Category.CAPACITY)
         && after.problems().stream()
@@ -51,8 +57,9 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
   }
 
   /**
-   * The breaker has its own events. After a correction, a rejected pod crashes until it is
-   * replaced.
+   * Returns whether another event already covers the problem. For example, the circuit breaker
+   * reports a configuration that the server rejects. The pod's crashes then need no event, even
+   * though they continue after the correction until the pod is replaced.
    */
   private boolean hasOtherEvent(Problem problem) {
     boolean rejected =
@@ -86,14 +93,18 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
         kind + "/" + subjects(problems) + "/" + occasion(first));
   }
 
-  /** A crash loop, and a write that fails now and then, are reported once per generation. */
+  /**
+   * Returns the part of the deduplication key that separates occurrences of a problem. A crash loop
+   * or an intermittent write failure is reported only once per generation.
+   */
   private String occasion(Problem problem) {
     if (problem.is(Category.POD)
         || problem.is(Category.OPTIONAL_OBJECT)
         || problem.reason() == Reason.PROTECTION_DEGRADED) {
       return String.valueOf(after.observedGeneration());
     }
-    // The deadline is the same in a stale and a current status.
+    // An overdue change uses its deadline as the key, because that is the same even if the cached
+    // status is stale.
     return PlannedChange.overdueAt(before)
         .filter(_ -> problem.reason() == Reason.DISRUPTION_OVERDUE)
         .map(Instant::toString)
@@ -129,7 +140,10 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
     return problem.reason().category().endEvent().isPresent();
   }
 
-  /** Between its two events, a problem may change its reason. */
+  /**
+   * Returns whether the status still has the problem. Only the category and the subject are
+   * compared, because the reason may change while the problem lasts.
+   */
   private static boolean isOpen(Problem problem, ClusterStatus status) {
     return status.problems().stream()
         .anyMatch(

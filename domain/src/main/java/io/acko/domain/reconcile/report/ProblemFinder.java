@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Collects all problems of a cluster. Everything that reports one derives from this list. */
+/**
+ * Collects all problems of a cluster in one list. Conditions, events and alerts about problems are
+ * all derived from that list.
+ */
 final class ProblemFinder {
   /** These limit the size of the status. */
   private static final int MAX_WARNINGS = 10;
@@ -44,7 +47,8 @@ final class ProblemFinder {
     HoldProblem.of(input, planned, next).ifPresent(all::add);
     Optional<Problem> incomplete = IncompleteClusterProblem.of(input);
     if (incomplete.isPresent()) {
-      // The nodes have left the cluster because of the minimum, and not because of the network.
+      // The nodes have left the cluster because of min-cluster-size, so reporting a network split
+      // would mislead.
       all.removeIf(problem -> problem.reason() == Reason.MEMBER_SPLIT);
       all.add(incomplete.get());
     }

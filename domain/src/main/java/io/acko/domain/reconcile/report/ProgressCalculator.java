@@ -23,12 +23,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Computes the progress of a change from the observation and the stored status.
+ * Computes the progress of a change, and estimates the remaining time.
  *
- * <p>The current pod needs as long as the previous pod, or as long as its migration at the rate so
- * far. The first partitions migrate fastest, so the rate counts by the share that is done. Each
- * further pod needs as long as the previous one, or else as the current one. Every estimate
- * expires, so a change that is stuck causes no more status writes.
+ * <p>There are two estimates for the current pod: the time that the previous pod took, and the
+ * migration rate so far. The first partitions migrate fastest, so the rate is too optimistic at
+ * first and gets more weight as the migration advances. Each further pod is assumed to take as long
+ * as the previous pod, or as the current pod if that is the first.
+ *
+ * <p>An estimate is dropped when progress stops, so a stuck change causes no more status writes.
  */
 final class ProgressCalculator {
   /** A rate over a shorter time is mostly noise. */
@@ -158,12 +160,17 @@ final class ProgressCalculator {
     return last.flatMap(ChangeProgress::podDuration);
   }
 
-  /** A migration that follows the last pod, or precedes the first, is counted on its own. */
+  /**
+   * Returns whether the stored progress belongs to the same change. A migration before the first
+   * pod or after the last one counts as a separate change.
+   */
   private boolean continues(ChangeProgress last) {
     return (last.totalPods() == 0) == pending.isEmpty();
   }
 
-  /** Counts the pods that were finished since the stored status. A cancelled one is not. */
+  /**
+   * Counts the pods that were finished since the stored status. A cancelled restart does not count.
+   */
   private int finishedPods() {
     DisruptionState earlier = before.operatorState().disruption();
     Map<String, Uid> disrupted = new TreeMap<>();
@@ -194,7 +201,10 @@ final class ProgressCalculator {
             .isPresent();
   }
 
-  /** The time is taken only before work on a pod starts, or its duration would be too short. */
+  /**
+   * Returns when work on the current pod began. If that moment was missed, the result is empty,
+   * because a later time would make the measured duration too short.
+   */
   private Optional<Instant> podStart(Optional<Instant> stored, int finished) {
     if (finished > 0) {
       return Optional.of(input.now());
@@ -208,7 +218,10 @@ final class ProgressCalculator {
     return Optional.empty();
   }
 
-  /** Migrations start again when a missing pod joins, so only those of the full cluster count. */
+  /**
+   * Returns the first sample of the running migration. It is taken only once all pods have joined,
+   * because migrations start again when a pod joins.
+   */
   private Optional<Sample> migrationStart(Optional<ChangeProgress> last) {
     int members = topology.pods().size() - ignored.size();
     if (health.membershipProblem().isPresent() || !health.size().equals(Optional.of(members))) {

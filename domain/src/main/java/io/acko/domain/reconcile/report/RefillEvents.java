@@ -22,7 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports the authorization, the progress and the end of a refill. */
+/**
+ * Creates the events of a refill: a restart in which the pod empties its storage and gets its
+ * records from the other replicas. A refill keeps deleted records from returning, so a skipped or
+ * abandoned one is a Warning.
+ */
 final class RefillEvents {
   private static final String ABANDONED = "RefillAbandoned";
 
@@ -47,7 +51,7 @@ final class RefillEvents {
     if (state.lastStable().isPresent()) {
       return Optional.empty();
     }
-    // Without a history, the status was lost, and with it any refill that was pending.
+    // No stable cluster is recorded, so the status was lost, and with it any pending refill.
     return Optional.of(
         kept(command.target().name(), command.precondition().uid(), "the status was lost"));
   }
@@ -102,7 +106,10 @@ final class RefillEvents {
         .anyMatch(uid -> !uid.equals(restart.uid()));
   }
 
-  /** A refill that has begun reports its own end. */
+  /**
+   * Returns whether a refill of the pod had begun. It then gets its own event, and is not reported
+   * as skipped.
+   */
   private static boolean hasRefill(String pod, ClusterStatus before, ClusterStatus after) {
     Optional<Uid> member =
         before.operatorState().disruption().lastStable().map(stable -> stable.pods().get(pod));

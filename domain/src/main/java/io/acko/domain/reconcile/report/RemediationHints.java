@@ -70,9 +70,10 @@ public final class RemediationHints {
   }
 
   /**
-   * Returns what the user can do about a failed reconcile of a cluster. Only a preflight pod fails
-   * one for the reasons of a pod. It is deleted when the breaker opens, so the remedy must not
-   * refer to it.
+   * Returns what the user can do about a failed reconcile of a cluster. If the reason is a pod
+   * failure, such as an image that cannot be pulled, it comes from the preflight pod that tested
+   * the change. That pod is deleted when the breaker opens, so the advice must not ask the user to
+   * inspect it.
    */
   public static String forCluster(FailureReason reason) {
     return switch (reason) {

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where the replicas of a stable cluster are, from the partition maps of its servers (ADR 0091).
+ * Finds out whether losing one Kubernetes node, rack or zone would lose records. It uses the
+ * partitions that each server of a stable cluster reports (ADR 0091).
  *
  * @param namespaces the replicas of each namespace; none unless the cluster is stable
  */
@@ -61,7 +62,10 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
         : new ReplicaPlacement(observed, all);
   }
 
-  /** A lower configured factor takes effect at the next rebalance, which any failure causes. */
+  /**
+   * Returns whether a lower replication factor may be waiting to take effect. The extra replicas
+   * then protect nothing, because any node failure causes the rebalance that drops them.
+   */
   private static boolean willDropReplicas(ObservedNamespace namespace) {
     return !namespace
         .configuredReplicationFactor()
@@ -86,7 +90,8 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
   }
 
   /**
-   * Returns the places that hold all replicas of some records, although the user could avoid that.
+   * Reports each Kubernetes node or rack that holds all replicas of some records, if the user could
+   * avoid that.
    */
   List<Problem> problems() {
     ClusterSpec spec = observed.spec();

@@ -59,8 +59,9 @@ final class RestartHistory {
   }
 
   /**
-   * Returns the lost nodes whose replacement someone has deleted too. It may have taken writes, and
-   * after a forced deletion it may still run.
+   * Returns the pods that left the cluster, were recreated, and were then deleted again outside the
+   * operator. The recreated pod may have accepted writes, and after a forced deletion its server
+   * may still run.
    */
   static List<String> lostAgain(StatusInput input) {
     return input.before().restarts().stream()

@@ -24,11 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recognizes a pod that is full because its cold start has brought deleted records back.
+ * Recognizes a pod that is full because deleted records have returned. A starting server rebuilds
+ * its index from storage, and can load deleted records that were not overwritten yet.
  *
- * <p>No statistic counts those records. But clients fill all partitions evenly, whereas a cold
- * start fills only those of its own node. So the evidence is a node that holds clearly more per
- * partition than one that has run for longer and has seen records removed.
+ * <p>No statistic counts those records, so the class compares the nodes. Clients fill all
+ * partitions evenly, but returned records fill only those of the restarted node. The evidence is
+ * therefore a node with clearly more data per partition than a node that has run longer and reports
+ * deletes.
  */
 final class ReturnedRecords {
   private static final Set<Reason> LACK_OF_ROOM =
@@ -67,7 +69,7 @@ final class ReturnedRecords {
 
   private ReturnedRecords() {}
 
-  /** Adds the cause and the cure to the problem of these faults, if there is evidence for it. */
+  /** If returned records explain why a pod is full, adds that cause and its fix to the problem. */
   static Problem explain(Problem problem, List<ServiceFault> faults, ObservedCluster observed) {
     if (!LACK_OF_ROOM.contains(problem.reason())) {
       return problem;
@@ -145,8 +147,9 @@ final class ReturnedRecords {
   }
 
   /**
-   * A refill would copy the records back from the replicas to which they have migrated, and each
-   * restart for larger storage would bring back more. New pods need no restart.
+   * Advises adding pods, which needs no restart. Restarting for larger storage would bring back
+   * more deleted records. Restarting the pod empty would not help either, because the records have
+   * already migrated to the other replicas.
    */
   private static String cure(ObservedCluster observed, int size) {
     if (size <= observed.spec().size()) {

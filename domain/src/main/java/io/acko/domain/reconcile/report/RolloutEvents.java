@@ -21,7 +21,10 @@ import java.util.Set;
 
 /** Creates the events of rolling restarts, scale-downs and dynamic configuration rollbacks. */
 public final class RolloutEvents {
-  /** Reasons that occur in every rollout, or that have an event of their own. */
+  /**
+   * The waits that get no "deferred" event, because they occur in every rollout or have their own
+   * event.
+   */
   private static final Set<Reason> NOT_A_DEFERRAL =
       Set.of(
           Reason.UPDATED_POD_NOT_READY,

@@ -62,7 +62,10 @@ final class ServiceProblems {
     return problems.stream().sorted(Problem.BY_URGENCY).toList();
   }
 
-  /** Names all pods, with the figure of the first. */
+  /**
+   * Combines the same fault on several pods into one problem. It quotes the measurement of the
+   * first pod.
+   */
   private static Problem describe(List<ServiceFault> faults) {
     ServiceFault first = faults.getFirst();
     String subject =
@@ -104,10 +107,15 @@ final class ServiceProblems {
     };
   }
 
-  /** Without room for the loss of a node, a restart for larger storage would have to wait too. */
+  /**
+   * Describes a capacity warning. If the records would not fit without one node, the advice comes
+   * from the capacity forecast. The usual advice to enlarge the storage needs a restart, which
+   * could have to wait for room.
+   */
   private static Problem lowCapacity(
       ObservedCluster observed, String name, NamespaceStatus status, Reason reason) {
-    // The figures follow those of the status, so that client load does not change the text.
+    // Keep the stored message while the namespace's status is unchanged, so that client load causes
+    // no status writes.
     Problem general = new Problem(reason, name, "Namespace " + name + ": " + reason.meaning());
     Optional<Problem> stored =
         observed.status().problems().stream().filter(general::isSameAs).findFirst();

@@ -44,7 +44,10 @@ public final class StatusCalculator {
   /** The longest delay of a minor status change. Several such changes then share one write. */
   static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(15);
 
-  /** The delay of figures that clients move, so that they cost at most two writes a minute. */
+  /**
+   * The delay if only usage figures have changed, so that client load causes at most two status
+   * writes a minute.
+   */
   private static final Duration FIGURES_DELAY = Duration.ofSeconds(40);
 
   /** The delay at the start of a pod's migration, so that a short one shows its progress too. */
@@ -68,7 +71,8 @@ public final class StatusCalculator {
     SortedMap<String, Member> members = MemberTracker.of(input);
     List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
     PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);
-    // The spec counts as applied during a bootstrap, because the update rules protect its data.
+    // The spec counts as applied even while spec.bootstrap is still restoring. The validation of
+    // updates needs an applied spec to protect the restored data.
     boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
     PhaseCalculator phase = ofSpec.withBootstrap(input);
     Optional<JsonObject> current =
@@ -130,8 +134,9 @@ public final class StatusCalculator {
   }
 
   /**
-   * A dynamic change is recorded before the cluster is Completed, because the next one starts from
-   * it. The last valid spec covers an edit that arrives just after the pods were annotated.
+   * Returns the configuration that the nodes run. A dynamic change is recorded as soon as all nodes
+   * have it, because the next change is computed from it. The accepted spec is checked as well as
+   * the current one, in case the user has just edited the spec again.
    */
   private static Optional<JsonObject> runningConfig(ObservedCluster observed, boolean completed) {
     ClusterSpec spec = observed.spec();
@@ -322,7 +327,10 @@ public final class StatusCalculator {
                     stored.location()));
   }
 
-  /** A resource is limited to about 1.5 MB, including its spec. */
+  /**
+   * Returns whether a copy of the spec is small enough for the status. The whole resource is
+   * limited to about 1.5 MB.
+   */
   private static boolean fits(JsonObject copy) {
     return JsonPrinter.print(copy).length() <= MAX_SPEC_COPY_LENGTH;
   }

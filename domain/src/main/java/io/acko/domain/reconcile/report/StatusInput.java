@@ -29,7 +29,8 @@ import java.util.Optional;
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
  * @param retries the writes that are backing off
- * @param pdbClosing what the reconcile has learned about a policy against the closed PDB
+ * @param pdbClosing whether admission accepts a PDB that blocks evictions, if this reconcile found
+ *     out
  */
 public record StatusInput(
     ObservedCluster observed,
