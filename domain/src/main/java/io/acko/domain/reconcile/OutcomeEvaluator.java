@@ -316,8 +316,9 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Counts at most one transient failure per backoff. An open breaker would also stop the work that
-   * does not depend on the failed write, so it opens only once that work is finished.
+   * Updates the circuit breaker after a failed write. At most one transient failure counts per
+   * backoff. Transient failures do not open the breaker while work remains that does not depend on
+   * the failed write, because an open breaker would stop that work too.
    */
   private static CircuitBreakerTransition afterFailedWrite(
       ReconcileDecision decision,

@@ -222,7 +222,10 @@ final class ReconcilePipeline {
     plan.addMonitoring(new MonitoringPolicy());
   }
 
-  /** Changes the running nodes. The first policy that needs a disruption gets it. */
+  /**
+   * Reconfigures, restarts or removes running nodes. If several policies need to stop a pod, the
+   * first one goes ahead.
+   */
   private static void disrupt(PlanBuilder plan) {
     // This runs after the StatefulSets are written, so that other edits are still applied while the
     // server rejects its configuration.

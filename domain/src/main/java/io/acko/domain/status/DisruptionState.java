@@ -73,8 +73,9 @@ public record DisruptionState(
   }
 
   /**
-   * Returns the pods that hold the records of a namespace. With one replica, the other nodes cannot
-   * recover the records of a missing pod.
+   * Returns the pods that hold the records of a namespace. With one replica, these are always the
+   * pods of the last stable cluster, because the other nodes cannot recover a missing pod's
+   * records.
    */
   public Optional<StableClusterSnapshot> holdersOf(String namespace) {
     return lastStable.map(

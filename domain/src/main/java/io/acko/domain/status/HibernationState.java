@@ -12,7 +12,8 @@ import java.util.SortedMap;
  * returns even if {@code spec.size} has changed.
  *
  * @param replicas the replica count of each StatefulSet before hibernation
- * @param memberPods the pods that were cluster members; none of them may become ready on its own
+ * @param memberPods the pods that were cluster members. During the resume, each waits for the
+ *     others before it becomes ready
  * @param startTime when hibernation started
  */
 public record HibernationState(

@@ -12,7 +12,10 @@ public interface ReconcileExecutor {
   /** Runs a reconcile asynchronously. Reconciles of different clusters run in parallel. */
   void start(ClusterKey key, Runnable reconcile);
 
-  /** Returns whether another reconcile would only wait for a resource that all clusters share. */
+  /**
+   * Returns whether starting another reconcile is pointless now, because it would only wait for a
+   * shared resource such as the CPU.
+   */
   default boolean isSaturated() {
     return false;
   }

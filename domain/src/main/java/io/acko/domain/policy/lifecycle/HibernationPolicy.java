@@ -38,8 +38,8 @@ public final class HibernationPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(1);
 
   /**
-   * A resume always completes, even if hibernation is requested again: stopping a partial cluster
-   * has no safety checks.
+   * Starts or continues a hibernation or a resume. A resume always completes, even if hibernation
+   * is requested again, because no safety checks cover stopping a partly started cluster.
    */
   @Override
   public PolicyResult evaluate(ReconcileContext context) {

@@ -149,7 +149,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
    * is the exception.
    */
   private boolean mayNeedDataLoss(List<String> missing) {
-    // A failure counts during the kubelet's next attempt too, so that the message stays the same.
+    // A crash still counts while the kubelet restarts the container, so that the message does not
+    // keep changing.
     List<Reason> causes =
         missing.stream()
             .flatMap(name -> context.observed().pod(name).stream())

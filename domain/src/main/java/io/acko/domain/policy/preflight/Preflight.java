@@ -320,7 +320,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
         .flatMap(this::asCure);
   }
 
-  /** The repair of a broken pod does not wait for a preflight that cannot run. */
+  /**
+   * Returns a reason to skip the preflight if a database pod is broken, because the change may
+   * repair that pod.
+   */
   private Optional<String> asCure(String obstacle) {
     return observed.pods().stream()
         .filter(pod -> pod.isFailing() && !pod.isServerReady())
@@ -332,9 +335,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns the names of the pods to keep. A pod without room is replaced after a while in two
-   * cases: the kubelet has stopped it and never retries, or admission may by now accept a smaller
-   * one.
+   * Returns the names of the preflight pods to keep. A pod that found no room is replaced after a
+   * while in two cases. Either the kubelet has stopped it and will not retry, or admission may by
+   * now accept a smaller pod.
    */
   List<String> podsToKeep(Instant now) {
     if (isReported(now)) {

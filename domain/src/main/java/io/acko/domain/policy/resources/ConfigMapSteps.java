@@ -84,9 +84,9 @@ final class ConfigMapSteps {
 
   /**
    * Returns empty values for the temporary entries of a ConfigMap that was copied from another
-   * cluster. The tool that copied the entries may be their field manager, so omitting them from an
-   * apply would not remove them. Emptying them makes the operator their owner, and its next apply
-   * removes them.
+   * Kubernetes namespace. The tool that copied the entries may be their field manager, so omitting
+   * them from an apply would not remove them. Emptying them makes the operator their owner, and its
+   * next apply removes them.
    */
   private static JsonObject emptiedEntries(CopiedRack rack) {
     return JsonObject.ofTexts(

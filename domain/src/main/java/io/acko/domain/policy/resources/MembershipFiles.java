@@ -110,7 +110,10 @@ final class MembershipFiles {
         .toList();
   }
 
-  /** Members that are all down are worth waiting for only if their PVCs have data. */
+  /**
+   * Returns whether a new pod should wait for these members. If they are all down, that is useful
+   * only if their PVCs may have data.
+   */
   private boolean mayHoldData(List<String> members) {
     return context.observed().startedServers().stream()
             .anyMatch(server -> members.contains(server.pod()))

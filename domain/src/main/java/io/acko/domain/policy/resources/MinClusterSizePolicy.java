@@ -31,7 +31,7 @@ public final class MinClusterSizePolicy {
 
   /** Sets the value on the running servers, including those that have no cluster. */
   public static PolicyResult servers(ReconcileContext context) {
-    // A hibernation raises the value before its first pod stops, and lowers it after the resume.
+    // During hibernation and resume, HibernationPolicy sets the value.
     if (context.specUnverified() || context.operatorState().hibernation().isPresent()) {
       return new PolicyResult.InSync();
     }

@@ -52,8 +52,8 @@ public final class RepairPolicy {
     if (!isRepairable(accepted)) {
       return new PolicyResult.InSync();
     }
-    // An object that only the accepted spec asks for has never existed, and its creation may be
-    // the very write that keeps failing.
+    // Restore only objects that the applied spec had. An object that is new in the accepted spec
+    // may never have existed, and its creation may be the write that keeps failing.
     List<ObjectRef> existedBefore =
         accepted.withAppliedSpec().stream()
             .flatMap(RepairPolicy::missingObjects)

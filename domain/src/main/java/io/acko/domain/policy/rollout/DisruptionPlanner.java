@@ -119,7 +119,8 @@ public final class DisruptionPlanner {
     List<WriteStep> all = new ArrayList<>(steps);
     if (request.type() instanceof DisruptionType.Restart) {
       all.addAll(0, hold(context, request));
-      // After the pods: if a pod cannot be deleted, it must not keep running on a terminating PVC.
+      // The PVCs are deleted after the pods. Otherwise a pod whose deletion fails would keep
+      // running on a terminating PVC.
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
     }
     return new PolicyResult.Apply(

@@ -17,8 +17,9 @@ import java.util.List;
 /**
  * Implements {@code spec.lifecycle.replaceLostPodsAfter}: force-deletes a pod whose Kubernetes node
  * is lost, so that its StatefulSet creates it on another node (ADR 0081). It also replaces a pod
- * whose local volume is gone, if {@code deleteLocalStorageOnRestart} allows that. Both follow the
- * last accepted spec, so no wait or failure of a newer spec holds them up.
+ * whose local volume is gone, if {@code deleteLocalStorageOnRestart} allows that. Both settings are
+ * read from the last spec that passed all checks, so a newer spec that waits or fails does not
+ * delay the replacement.
  *
  * <p>It does not wait while a safety check fails, because a wait would block the changes and
  * repairs that can make the check pass. The condition {@code DisruptionBlocked} reports the check.

@@ -18,7 +18,10 @@ import java.util.Optional;
 public final class PodRepair {
   private PodRepair() {}
 
-  /** Returns whether a broken pod can be replaced now. A wait for that pod must not block this. */
+  /**
+   * Returns whether a broken pod can be replaced now. A policy that would wait for that pod must
+   * not do so then, because its wait would block the repair.
+   */
   public static boolean isPossible(ReconcileContext context) {
     RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
     return rollout.nextRepair().filter(pod -> isSafeRepair(context, rollout, pod)).isPresent();

@@ -31,8 +31,9 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     // revision afterwards.
     List<ObservedPod> next =
         context.resource().hasStoppedForHibernation() ? List.of() : rollout.next();
-    // The pod is due to restart with empty storage (a refill), which a running server gets only if
-    // it is Ready. If the server is still starting, wait for it.
+    // A pod that is due to restart with empty storage (a refill) may have only just started. It
+    // gets time to become Ready, because a running server that is replaced while unready keeps its
+    // storage.
     if (broken
         .or(() -> next.stream().findFirst())
         .filter(pod -> PlannedRefills.isStarting(context.observed(), context.operatorState(), pod))

@@ -55,9 +55,9 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Sets limits back on the running nodes after the user has reverted them in the spec. This waits
-   * for a stable cluster, because until then the nodes store more than usual and could exceed the
-   * lower limit.
+   * Lowers a limit that the operator raised on the running nodes for an edit that was then
+   * reverted. This waits for a stable cluster, because until then the nodes store more than usual
+   * and could exceed the lower limit.
    */
   private static PolicyResult restoreRevertedLimits(ReconcileContext context) {
     List<RevertedLimit> limits = RevertedLimit.toRestore(context.observed(), context.now());

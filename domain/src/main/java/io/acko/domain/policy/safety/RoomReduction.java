@@ -132,7 +132,8 @@ public final class RoomReduction {
   private static boolean podMayNeedSpec(ReconcileContext context, String name) {
     Optional<ObservedPod> found = context.observed().pod(name);
     if (found.isEmpty() || !context.safety().facts(name).desired()) {
-      // A quota may refuse the pod, or the edit removes a pod that is lost.
+      // The pod is missing or no longer desired. The edit may be the fix: a quota may refuse the
+      // pod with its old resources, or the edit may remove a lost pod.
       return !context.safety().isServing(name);
     }
     ObservedPod pod = found.get();

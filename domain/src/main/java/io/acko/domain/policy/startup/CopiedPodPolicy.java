@@ -9,10 +9,10 @@ import io.acko.domain.policy.ReconcilePolicy;
 import java.util.Optional;
 
 /**
- * Handles pods that a tool such as Velero has copied from another cluster ({@link CopiedRack}).
- * Their annotations still hold the operator's instructions for the original pods, and this policy
- * clears them. Otherwise a pod would advertise the address of the original pod, or erase a restored
- * volume.
+ * Handles pods that a tool such as Velero has copied from another Kubernetes namespace ({@link
+ * CopiedRack}). Their annotations still hold the operator's instructions for the original pods, and
+ * this policy clears them. Otherwise a pod would advertise the address of the original pod, or
+ * erase a restored volume.
  *
  * <p>The pods are not deleted instead, because Velero's file system backup restores the volumes
  * through them.

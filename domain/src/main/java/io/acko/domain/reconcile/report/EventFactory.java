@@ -253,8 +253,9 @@ public final class EventFactory {
   }
 
   /**
-   * Returns the time of the previous status write, for deduplication keys. It is stable until the
-   * transition is stored, whereas a new condition gets a new timestamp in every reconcile.
+   * Returns the time of the previous status write, for deduplication keys. If a status write fails,
+   * the next reconcile gets the same key and emits no duplicate. The time of a new condition would
+   * differ in each attempt.
    */
   static String lastStatusWrite(ClusterStatus before) {
     return before.lastReconcileTime().map(Instant::toString).orElse("never");

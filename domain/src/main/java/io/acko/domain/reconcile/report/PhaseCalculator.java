@@ -226,7 +226,8 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
               + String.join(", ", health.removedRackResources()));
     }
 
-    // The spec is applied, so a problem of the service changes only the reason and the conditions.
+    // The spec is applied, so the phase is Completed. A problem of the running servers, such as
+    // stop-writes, changes only the reason and the conditions.
     return new PhaseCalculator(
         ClusterPhase.COMPLETED,
         health.serviceProblems().stream()

@@ -50,7 +50,10 @@ public final class StatusCalculator {
    */
   private static final Duration FIGURES_DELAY = Duration.ofSeconds(40);
 
-  /** The delay at the start of a pod's migration, so that a short one shows its progress too. */
+  /**
+   * The shorter delay at the start of a pod's migration, so that even a short migration shows
+   * progress.
+   */
   private static final Duration PROGRESS_DELAY = Duration.ofSeconds(5);
 
   /** How long {@link #PROGRESS_DELAY} applies. It adds at most four writes to a migration. */
