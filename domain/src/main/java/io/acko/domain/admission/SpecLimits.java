@@ -1,5 +1,6 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonArray;
@@ -20,7 +21,7 @@ import java.util.Set;
  */
 public final class SpecLimits {
   /** The field that replaces those which could not be read. Its value names one and says why. */
-  public static final String UNREADABLE = "acko.io/unreadable";
+  public static final String UNREADABLE = PersistedKey.UNREADABLE.key();
 
   /** The most characters of a key, and of a string outside of {@link #LONG_TEXTS}. */
   public static final int MAX_LENGTH = 4096;

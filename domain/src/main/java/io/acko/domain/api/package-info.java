@@ -1,4 +1,7 @@
-/** Marks the supported Java API. Start at {@link io.acko.domain.api.PublicApi}. */
+/**
+ * What others may rely on: {@link io.acko.domain.api.PublicApi} marks the supported Java API, and
+ * {@link io.acko.domain.api.PersistedKey} lists the names of the persisted state.
+ */
 @NullMarked
 package io.acko.domain.api;
 

@@ -1,5 +1,6 @@
 package io.acko.domain.backup;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.observation.BackupResource;
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 final class ClusterBinding {
   /** The UID of the cluster; empty while there is none. */
-  private static final String ANNOTATION = "acko.io/accepted-for";
+  private static final String ANNOTATION = PersistedKey.ACCEPTED_FOR.key();
 
   private ClusterBinding() {}
 

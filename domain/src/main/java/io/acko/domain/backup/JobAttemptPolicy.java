@@ -1,6 +1,7 @@
 package io.acko.domain.backup;
 
 import io.acko.domain.aerospike.info.NamespaceName;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.JobResult;
@@ -57,7 +58,7 @@ import java.util.stream.Stream;
 final class JobAttemptPolicy {
 
   /** Annotation of a Job: a JSON object that says which attempt it is. */
-  static final String ATTEMPT = "acko.io/attempt";
+  static final String ATTEMPT = PersistedKey.ATTEMPT.key();
 
   /** The note on a restore's Job that says whether an earlier attempt may have written records. */
   static final String REPEATED = "repeated";

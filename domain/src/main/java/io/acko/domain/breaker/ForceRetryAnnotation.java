@@ -1,5 +1,6 @@
 package io.acko.domain.breaker;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.api.PublicApi;
 import java.util.List;
 
@@ -12,9 +13,12 @@ import java.util.List;
 public record ForceRetryAnnotation(String annotation, String value) {
 
   /** The preferred annotation key. */
-  public static final String ANNOTATION = "acko.io/force-reconcile";
+  public static final String ANNOTATION = PersistedKey.FORCE_RECONCILE.key();
 
   /** All accepted keys. ACKO's documentation uses the second, and its web UI sets the third. */
   public static final List<String> KEYS =
-      List.of(ANNOTATION, "force-reconcile", "acko.io/circuit-breaker-reset");
+      List.of(
+          ANNOTATION,
+          PersistedKey.UNPREFIXED_FORCE_RECONCILE.key(),
+          PersistedKey.CIRCUIT_BREAKER_RESET.key());
 }

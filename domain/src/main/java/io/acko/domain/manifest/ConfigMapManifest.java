@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
@@ -32,12 +33,12 @@ public final class ConfigMapManifest {
       JsonObject startupFiles) {
     JsonObject data =
         JsonObject.build()
-            .put("aerospike.conf", conf)
+            .put(PersistedKey.AEROSPIKE_CONF.key(), conf)
             .put(
                 ConfigHash.KEY,
                 ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(owner.names()), conf))
-            .put("aerospike-init.sh", InitContainerScript.TEXT)
-            .putText("aerospike-volumes.sh", mark.map(_ -> VolumeInitScript.TEXT))
+            .put(PersistedKey.INIT_SCRIPT.key(), InitContainerScript.TEXT)
+            .putText(PersistedKey.VOLUMES_SCRIPT.key(), mark.map(_ -> VolumeInitScript.TEXT))
             .build();
     return Manifest.owned(
         owner,

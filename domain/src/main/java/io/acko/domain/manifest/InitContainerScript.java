@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
 import java.util.Map;
@@ -10,7 +11,7 @@ final class InitContainerScript {
 
   /** Copies the configuration and fills in the pod's addresses, name and node ID. */
   static final String TEXT =
-      ShellScript.load(InitContainerScript.class, "aerospike-init.sh")
+      ShellScript.load(InitContainerScript.class, PersistedKey.INIT_SCRIPT.key())
           .render(
               Map.of(
                   "POD_ADDRESSES_KEY",

@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
@@ -56,7 +57,7 @@ public final class MigrationAgent {
   static final String FILE = "seconds";
 
   /** The agent's state and the values to restore. Each start of the server removes it. */
-  static final String STATE_FILE = "/etc/aerospike/$POD_NAME.migrations";
+  static final String STATE_FILE = PersistedKey.MIGRATION_AGENT_STATE.key();
 
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
   public static final String SCRIPT =

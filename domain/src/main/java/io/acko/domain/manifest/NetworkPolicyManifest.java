@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class NetworkPolicyManifest {
   /** Lets the CLI plan the same policy as the operator. */
-  private static final String OPERATOR_NAMESPACE = "acko.io/operator-namespace";
+  private static final String OPERATOR_NAMESPACE = PersistedKey.OPERATOR_NAMESPACE.key();
 
   /** Who may reach some ports: NetworkPolicy peers, or everyone if there are none. */
   private record Rule(SortedSet<Integer> ports, List<JsonObject> peers) {}

@@ -9,6 +9,7 @@ import static io.acko.domain.manifest.ManifestFragments.strings;
 import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
@@ -68,8 +69,8 @@ public record PodTemplate(
     NetworkSettings networking = spec.networking();
     JsonObjectBuilder annotations =
         JsonObject.build()
-            .putText("kubernetes.io/ingress-bandwidth", networking.ingressBandwidth())
-            .putText("kubernetes.io/egress-bandwidth", networking.egressBandwidth())
+            .putText(PersistedKey.INGRESS_BANDWIDTH.key(), networking.ingressBandwidth())
+            .putText(PersistedKey.EGRESS_BANDWIDTH.key(), networking.egressBandwidth())
             .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash(names))
             .put(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, rack))
             .putText(ObjectNames.CUSTOM_METADATA, PodMetadata.index(user))
@@ -220,7 +221,8 @@ public record PodTemplate(
     if (!paired.isEmpty()) {
       variables.add(env(PairedNodeIds.VARIABLE, String.join(" ", paired)));
     }
-    return withServerImage(ObjectNames.INIT_CONTAINER, "bash", "/configmap/aerospike-init.sh")
+    return withServerImage(
+            ObjectNames.INIT_CONTAINER, "bash", "/configmap/" + PersistedKey.INIT_SCRIPT.key())
         .put("env", JsonArray.of(variables))
         .put("volumeMounts", layout.initMounts())
         .putUnlessEmpty("volumeDevices", layout.initDevices())
@@ -228,7 +230,7 @@ public record PodTemplate(
   }
 
   private JsonObjectBuilder volumeScript(String name, String task) {
-    return withServerImage(name, "bash", "/configmap/aerospike-volumes.sh", task);
+    return withServerImage(name, "bash", "/configmap/" + PersistedKey.VOLUMES_SCRIPT.key(), task);
   }
 
   private JsonObject serverContainer(

@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
@@ -29,8 +30,8 @@ public final class PvcManifest {
    */
   private static final JsonObject ARGO_CD_OPTIONS =
       JsonObject.build()
-          .put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false")
-          .put("argocd.argoproj.io/compare-options", "IgnoreExtraneous")
+          .put(PersistedKey.ARGO_CD_SYNC_OPTIONS.key(), "Prune=false,Delete=false")
+          .put(PersistedKey.ARGO_CD_COMPARE_OPTIONS.key(), "IgnoreExtraneous")
           .build();
 
   private PvcManifest() {}

@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import static io.acko.domain.manifest.ManifestFragments.exec;
 import static io.acko.domain.manifest.ManifestFragments.probe;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings.Probes;
@@ -19,9 +20,9 @@ import java.util.stream.Stream;
  */
 public final class ServerProbes {
   /** The file that records the first success of the readiness probe. Each start removes it. */
-  public static final String JOINED_FILE = "/etc/aerospike/joined";
+  public static final String JOINED_FILE = PersistedKey.JOINED.key();
 
-  private static final String SEEDS_FILE = "/configmap/aerospike.conf";
+  private static final String SEEDS_FILE = "/configmap/" + PersistedKey.AEROSPIKE_CONF.key();
 
   /**
    * A server is hung if a request waits while none of its threads runs, waits for a CPU (state R)

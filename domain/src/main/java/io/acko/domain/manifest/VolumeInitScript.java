@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import java.util.Map;
 
@@ -14,7 +15,7 @@ final class VolumeInitScript {
    * kubelet may rerun the init containers with a stale command.
    */
   static final String TEXT =
-      ShellScript.load(VolumeInitScript.class, "aerospike-volumes.sh")
+      ShellScript.load(VolumeInitScript.class, PersistedKey.VOLUMES_SCRIPT.key())
           .render(
               Map.of(
                   "INITIALIZED_PODS_KEY",

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.spec.BootstrapSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.BackupPhase;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 public record BootstrapState(Stage stage, String reason, String message) {
 
   /** Cluster annotation that ends the bootstrap. Its value is the UID, so a copy has no effect. */
-  public static final String SKIP = "acko.io/skip-bootstrap";
+  public static final String SKIP = PersistedKey.SKIP_BOOTSTRAP.key();
 
   private static final BootstrapState EXISTING =
       ended(

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
@@ -16,7 +17,7 @@ import java.util.function.Function;
  */
 public final class ConfigHash {
   /** The ConfigMap key that holds the {@link #seal}. */
-  public static final String KEY = "config-hash";
+  public static final String KEY = PersistedKey.CONFIG_HASH_ENTRY.key();
 
   static final char AND = '+';
 
@@ -32,7 +33,7 @@ public final class ConfigHash {
    * the file's digest if it was edited manually, or the empty string if the key is missing.
    */
   public static String in(JsonObject data) {
-    String digest = JsonDigest.of(data.text("aerospike.conf").orElse(""));
+    String digest = JsonDigest.of(data.text(PersistedKey.AEROSPIKE_CONF.key()).orElse(""));
     return data.text(KEY)
         .map(seal -> seal.endsWith(" " + digest) ? seal.substring(0, seal.indexOf(' ')) : digest)
         .orElse("");

@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class DefaultClusterName {
   /** The annotation on the objects of a cluster that uses the unique name. */
-  public static final String ANNOTATION = "acko.io/unique-cluster-name";
+  public static final String ANNOTATION = PersistedKey.UNIQUE_CLUSTER_NAME.key();
 
   /** The server's limit. */
   private static final int MAX_LENGTH = 63;

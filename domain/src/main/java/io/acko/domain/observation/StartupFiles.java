@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -20,46 +21,46 @@ public final class StartupFiles {
    * The Kubernetes namespace that the ConfigMap was written for. A pod in another one does not
    * start its server; see {@link CopiedRack}.
    */
-  public static final String KUBERNETES_NAMESPACE = "kubernetes-namespace";
+  public static final String KUBERNETES_NAMESPACE = PersistedKey.KUBERNETES_NAMESPACE.key();
 
   /** One line per pod: its name and the {@code PLACEHOLDER=value} pairs from its Service. */
-  public static final String POD_ADDRESSES = "pod-addresses";
+  public static final String POD_ADDRESSES = PersistedKey.POD_ADDRESSES.key();
 
   /**
    * One line per Kubernetes node: its name, its boot ID or {@code -}, and its {@code
    * PLACEHOLDER=value} pairs.
    */
-  public static final String NODE_ADDRESSES = "node-addresses";
+  public static final String NODE_ADDRESSES = PersistedKey.NODE_ADDRESSES.key();
 
   /** One line per pod whose volumes have been initialized: its name. */
-  public static final String INITIALIZED_PODS = "initialized-pods";
+  public static final String INITIALIZED_PODS = PersistedKey.INITIALIZED_PODS.key();
 
   /**
    * One line per pod that holds records: {@code HOST/PORT} of its heartbeat. Any other pod starts
    * its server only after it has reached {@link #REQUIRED_MEMBERS} of them. Without that entry, one
    * is enough, and this entry is present only while pods are being added.
    */
-  public static final String MEMBERS = "members";
+  public static final String MEMBERS = PersistedKey.MEMBERS.key();
 
   /** How many of the {@link #MEMBERS} must run, so that every stored record has a running copy. */
-  public static final String REQUIRED_MEMBERS = "required-members";
+  public static final String REQUIRED_MEMBERS = PersistedKey.REQUIRED_MEMBERS.key();
 
   /**
    * Present once the servers of the {@link #MEMBERS} are known to have created their data files. A
    * listed pod without those files has then lost its volume, and waits like a pod that is not
    * listed.
    */
-  public static final String MEMBERS_HAVE_DATA = "members-have-data";
+  public static final String MEMBERS_HAVE_DATA = PersistedKey.MEMBERS_HAVE_DATA.key();
 
   /**
    * The {@code min-cluster-size} for each start of a server, also in a restarted container. It
    * replaces the value in {@code aerospike.conf}. A pod that is not among the {@link #MEMBERS} uses
    * at least one more than {@link #REQUIRED_MEMBERS}, because its server counts itself.
    */
-  public static final String MIN_CLUSTER_SIZE = "min-cluster-size";
+  public static final String MIN_CLUSTER_SIZE = PersistedKey.MIN_CLUSTER_SIZE.key();
 
   /** Present while a restart with refill is due, so that a new pod waits for its command. */
-  public static final String REFILL_DUE = "refill-due";
+  public static final String REFILL_DUE = PersistedKey.REFILL_DUE.key();
 
   /**
    * How long a new pod waits for its command while {@link #REFILL_DUE} is present. This is longer
@@ -68,7 +69,7 @@ public final class StartupFiles {
   public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
 
   /** The value of the annotation {@code acko.io/migration-hold}, for a pod that lacks it yet. */
-  public static final String MIGRATION_HOLD = "migration-hold";
+  public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD_ENTRY.key();
 
   /** The value of {@link #MIGRATION_HOLD} for a hold without a deadline. */
   public static final String UNLIMITED_HOLD = "unlimited";

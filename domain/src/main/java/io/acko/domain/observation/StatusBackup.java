@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
@@ -36,13 +37,13 @@ import java.util.stream.Stream;
  */
 public final class StatusBackup {
   /** ConfigMap annotation: the template snapshot from which the ConfigMap was built. */
-  public static final String TEMPLATE = "acko.io/template-snapshot";
+  public static final String TEMPLATE = PersistedKey.TEMPLATE_SNAPSHOT.key();
 
   /** ConfigMap annotation: the state of the operation at its start or its end. */
-  public static final String OPERATION = "acko.io/operation-state";
+  public static final String OPERATION = PersistedKey.OPERATION_STATE.key();
 
   /** ConfigMap annotation: the UID of the cluster, once its {@code spec.bootstrap} has ended. */
-  private static final String BOOTSTRAP_ENDED = "acko.io/bootstrap-ended";
+  private static final String BOOTSTRAP_ENDED = PersistedKey.BOOTSTRAP_ENDED.key();
 
   /** The API server limits the annotations of an object to 256 KiB. */
   private static final int MAX_LENGTH = 200_000;

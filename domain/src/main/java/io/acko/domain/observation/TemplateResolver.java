@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
@@ -27,7 +28,7 @@ import java.util.Optional;
 public record TemplateResolver(
     JsonObject spec, Optional<TemplateSnapshot> snapshot, boolean resyncRequested) {
   /** The annotation that requests a new snapshot if its value is {@code true}. */
-  public static final String RESYNC = "acko.io/resync-template";
+  public static final String RESYNC = PersistedKey.RESYNC_TEMPLATE.key();
 
   /**
    * Returns the resolver for a cluster. If the cluster has never run and cannot start, a change of

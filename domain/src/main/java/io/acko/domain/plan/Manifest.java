@@ -1,5 +1,6 @@
 package io.acko.domain.plan;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
@@ -24,7 +25,7 @@ import java.util.Map;
 public record Manifest(ObjectRef ref, JsonObject body) {
 
   /** The annotation that contains the hash. */
-  public static final String DIGEST = "acko.io/manifest-digest";
+  public static final String DIGEST = PersistedKey.MANIFEST_DIGEST.key();
 
   /** Builds the manifest of an object that the cluster owns, including the hash annotation. */
   public static Manifest owned(

@@ -1,5 +1,7 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.PersistedKey;
+
 /**
  * The two addresses that an Aerospike node advertises: the access address and the alternate access
  * address.
@@ -45,6 +47,9 @@ public enum AccessAddressType {
 
   /** Returns the Kubernetes node annotation that holds the address for {@code configuredIP}. */
   public String nodeAnnotation() {
-    return "acko.io/" + addressSetting();
+    return switch (this) {
+      case ACCESS -> PersistedKey.ACCESS_ADDRESS.key();
+      case ALTERNATE -> PersistedKey.ALTERNATE_ACCESS_ADDRESS.key();
+    };
   }
 }

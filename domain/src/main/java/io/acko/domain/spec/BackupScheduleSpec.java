@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,10 +23,10 @@ public record BackupScheduleSpec(
     JsonObject document) {
 
   /** Label of an AerospikeBackup: the name of the schedule whose retention may delete it. */
-  public static final String LABEL = "acko.io/backup-schedule";
+  public static final String LABEL = PersistedKey.BACKUP_SCHEDULE.key();
 
   /** Annotation of a schedule: the ID of a backup whose data a person has confirmed. */
-  public static final String CONFIRM = "acko.io/confirm-backup";
+  public static final String CONFIRM = PersistedKey.CONFIRM_BACKUP.key();
 
   /** The tolerated drop in records if no schedule sets a valid one. */
   public static final int DEFAULT_MAX_RECORD_DROP_PERCENT = 33;

@@ -1,5 +1,7 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.PersistedKey;
+
 /**
  * The defaults that a cluster got when it was created. A new default applies only to later
  * clusters, so that upgrading the operator changes nothing that runs (ADR 0089).
@@ -10,7 +12,7 @@ package io.acko.domain.spec;
  */
 public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
-  public static final String ANNOTATION = "acko.io/defaults-version";
+  public static final String ANNOTATION = PersistedKey.DEFAULTS_VERSION.key();
 
   /** The defaults of the first release. */
   private static final int FIRST = 1;

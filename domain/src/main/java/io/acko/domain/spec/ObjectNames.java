@@ -1,5 +1,6 @@
 package io.acko.domain.spec;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
@@ -17,19 +18,19 @@ import java.util.regex.Pattern;
  */
 public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
 
-  public static final String RACK_LABEL = "acko.io/rack";
+  public static final String RACK_LABEL = PersistedKey.RACK.key();
 
   /** Label of a PVC or a bootstrap restore: the UID of the cluster that it belongs to. */
-  public static final String CLUSTER_UID_LABEL = "acko.io/cluster-uid";
+  public static final String CLUSTER_UID_LABEL = PersistedKey.CLUSTER_UID.key();
 
   /** PVC label: the name of the volume. */
-  public static final String VOLUME_LABEL = "acko.io/volume";
+  public static final String VOLUME_LABEL = PersistedKey.VOLUME.key();
 
   /** PVC annotation: whether the PVC is deleted when its pod is permanently removed. */
-  public static final String CASCADE_DELETE = "acko.io/cascade-delete";
+  public static final String CASCADE_DELETE = PersistedKey.CASCADE_DELETE.key();
 
   /** Service label: the name of the pod that the Service selects. */
-  public static final String POD_SERVICE_LABEL = "acko.io/pod-service";
+  public static final String POD_SERVICE_LABEL = PersistedKey.POD_SERVICE.key();
 
   /** The label with which Kubernetes identifies a pod of a StatefulSet. */
   public static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
@@ -37,39 +38,39 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /**
    * StatefulSet and PVC annotation: whether the server runs as root unless the spec sets a user.
    */
-  public static final String POD_PROFILE = "acko.io/pod-profile";
+  public static final String POD_PROFILE = PersistedKey.POD_PROFILE.key();
 
   /** PVC annotation: whether its pod was removed from the cluster, so that its data is outdated. */
-  public static final String STALE = "acko.io/stale";
+  public static final String STALE = PersistedKey.STALE.key();
 
   /** PVC annotation: whether a server may have written to the volume. */
-  public static final String VOLUME_STATE = "acko.io/volume-state";
+  public static final String VOLUME_STATE = PersistedKey.VOLUME_STATE.key();
 
   /** Pod annotation: the id that marks the PVCs of its StatefulSet for initialization. */
-  public static final String VOLUME_INIT_ID = "acko.io/volume-init-id";
+  public static final String VOLUME_INIT_ID = PersistedKey.VOLUME_INIT_ID.key();
 
   /** Pod annotation: the init or wipe command to run on its volumes before the server starts. */
-  public static final String VOLUME_INIT_COMMAND = "acko.io/volume-init-command";
+  public static final String VOLUME_INIT_COMMAND = PersistedKey.VOLUME_INIT_COMMAND.key();
 
   /** Pod annotation: the Kubernetes namespace from which its rack's ConfigMap was copied. */
-  public static final String COPIED_FROM = "acko.io/copied-from";
+  public static final String COPIED_FROM = PersistedKey.COPIED_FROM.key();
 
-  public static final String CONFIG_HASH = "acko.io/config-hash";
+  public static final String CONFIG_HASH = PersistedKey.CONFIG_HASH.key();
 
   /** Pod annotation: the container run whose configuration was changed dynamically. */
-  public static final String DYNAMIC_CONFIG_RUN_ID = "acko.io/dynamic-config-run-id";
+  public static final String DYNAMIC_CONFIG_RUN_ID = PersistedKey.DYNAMIC_CONFIG_RUN_ID.key();
 
   /**
    * The annotation that is written to bump the resourceVersion of a cancelled disruption's target
    * (ADR 0047).
    */
-  public static final String FENCED_VERSION = "acko.io/fenced-version";
+  public static final String FENCED_VERSION = PersistedKey.FENCED_VERSION.key();
 
   /** StatefulSet annotation: the UID and generation on which the manifest was applied again. */
-  public static final String REAPPLIED_GENERATION = "acko.io/reapplied-generation";
+  public static final String REAPPLIED_GENERATION = PersistedKey.REAPPLIED_GENERATION.key();
 
   /** Pod annotation: the access addresses that the operator passes to the init container. */
-  public static final String ADVERTISED_ADDRESSES = "acko.io/advertised-addresses";
+  public static final String ADVERTISED_ADDRESSES = PersistedKey.ADVERTISED_ADDRESSES.key();
 
   /**
    * The downward API volume that exposes {@link #ADVERTISED_ADDRESSES}, in the pods that need it.
@@ -77,35 +78,35 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String ADVERTISED_VOLUME = "aerospike-advertised";
 
   /** Pod annotation: the Kubernetes nodes that were on the block list when the pod was created. */
-  public static final String BLOCKED_NODES = "acko.io/blocked-nodes";
+  public static final String BLOCKED_NODES = PersistedKey.BLOCKED_NODES.key();
 
   /**
    * Pod annotation: the digest of the pod template without the other two hashes. It shows whether a
    * dynamically reconfigured pod has the current template, and never causes a restart.
    */
-  public static final String TEMPLATE_HASH = "acko.io/template-hash";
+  public static final String TEMPLATE_HASH = PersistedKey.TEMPLATE_HASH.key();
 
   /** StatefulSet annotation: the spec with which the cluster has stopped for hibernation. */
-  public static final String HIBERNATED_SPEC = "acko.io/hibernated-spec";
+  public static final String HIBERNATED_SPEC = PersistedKey.HIBERNATED_SPEC.key();
 
   /**
    * Prefix of the annotations that hold the configuration files of a preflight pod, by file name.
    */
-  public static final String PREFLIGHT_FILE = "preflight.acko.io/";
+  public static final String PREFLIGHT_FILE = PersistedKey.PREFLIGHT_FILE.key();
 
-  public static final String POD_SPEC_HASH = "acko.io/podspec-hash";
+  public static final String POD_SPEC_HASH = PersistedKey.PODSPEC_HASH.key();
 
   /** Pod annotation: a hash of {@code spec.podSpec.metadata}, followed by its keys. */
-  public static final String CUSTOM_METADATA = "acko.io/custom-metadata";
+  public static final String CUSTOM_METADATA = PersistedKey.CUSTOM_METADATA.key();
 
-  public static final String FINALIZER = "acko.io/storage-finalizer";
-  public static final String READINESS_GATE = "acko.io/aerospike-ready";
+  public static final String FINALIZER = PersistedKey.STORAGE_FINALIZER.key();
+  public static final String READINESS_GATE = PersistedKey.AEROSPIKE_READY.key();
 
   /**
    * Pod annotation: the state of the readiness gate, {@code open} or {@code closed}. The readiness
    * probe fails while it is closed.
    */
-  public static final String READINESS_GATE_STATE = "acko.io/readiness-gate";
+  public static final String READINESS_GATE_STATE = PersistedKey.READINESS_GATE.key();
 
   public static final String GATE_OPEN = "open";
   public static final String GATE_CLOSED = "closed";
@@ -129,13 +130,13 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String REFILL_CONTAINER = "aerospike-refill";
 
   /** Pod annotation: whether that init container may empty the storage. */
-  public static final String REFILL_COMMAND = "acko.io/refill-command";
+  public static final String REFILL_COMMAND = PersistedKey.REFILL_COMMAND.key();
 
   /**
    * Pod annotation: how long migrations are held when a pod leaves: unlimited, a number of seconds,
    * or 0 for no hold.
    */
-  public static final String MIGRATION_HOLD = "acko.io/migration-hold";
+  public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD.key();
 
   /** The volume with that annotation. Only pods with the migration agent have it. */
   public static final String MIGRATION_HOLD_VOLUME = "aerospike-migrations";
@@ -154,14 +155,14 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** The container of a preflight pod that scrapes the exporter. */
   public static final String SCRAPE_CONTAINER = "preflight-scrape";
 
-  public static final String NAME_LABEL = "app.kubernetes.io/name";
-  public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
+  public static final String NAME_LABEL = PersistedKey.APP_NAME.key();
+  public static final String INSTANCE_LABEL = PersistedKey.APP_INSTANCE.key();
   public static final String APPLICATION = "aerospike-cluster";
 
   /** The {@code app.kubernetes.io/name} of backup Jobs and their pods. */
   public static final String JOB_APPLICATION = "aerospike-backup";
 
-  public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
+  public static final String MANAGED_BY_LABEL = PersistedKey.APP_MANAGED_BY.key();
   public static final String MANAGER = "aerospike-ce-kubernetes-operator";
   private static final String CONFIG_SUFFIX = "-config";
 
@@ -342,7 +343,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** Returns the labels of every object of the cluster. */
   public SortedMap<String, String> labels() {
     SortedMap<String, String> labels = selector();
-    labels.put("app.kubernetes.io/component", "database");
+    labels.put(PersistedKey.APP_COMPONENT.key(), "database");
     labels.put(MANAGED_BY_LABEL, MANAGER);
     return labels;
   }
@@ -354,8 +355,8 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public SortedMap<String, String> preflightLabels() {
     SortedMap<String, String> labels = labels();
     labels.remove(INSTANCE_LABEL);
-    labels.put("app.kubernetes.io/component", "preflight");
-    labels.put("acko.io/preflight-of", cluster.name());
+    labels.put(PersistedKey.APP_COMPONENT.key(), "preflight");
+    labels.put(PersistedKey.PREFLIGHT_OF.key(), cluster.name());
     return labels;
   }
 

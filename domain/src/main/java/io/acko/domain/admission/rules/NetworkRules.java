@@ -46,8 +46,8 @@ final class NetworkRules {
               ACCESS + "*Type",
               "{} needs an address, but aerospikeConfig.network.service has no {}, so each "
                   + "pod waits for an annotation on its Kubernetes node",
-              "annotate the Kubernetes nodes with acko.io/access-address or "
-                  + "acko.io/alternate-access-address",
+              "annotate the Kubernetes nodes with acko.io/access-address"
+                  + " or acko.io/alternate-access-address",
               NetworkRules::addressMissing),
           ValidationRule.warning(
               "host-address-unreachable",

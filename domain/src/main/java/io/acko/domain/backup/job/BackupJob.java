@@ -1,5 +1,6 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ClusterKey;
@@ -23,7 +24,7 @@ public record BackupJob(
     JobTask task) {
 
   /** Label of a Job and its pod: the UID of the owner. */
-  public static final String OWNER_UID_LABEL = "acko.io/owner-uid";
+  public static final String OWNER_UID_LABEL = PersistedKey.OWNER_UID.key();
 
   /** Returns the name that a build from source gives the operator's image. */
   public static String localImage(String version) {

@@ -1,5 +1,6 @@
 package io.acko.domain.backup.job;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.backup.job.AbsctlConfig.Files;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.BackupId;
@@ -26,7 +27,10 @@ record PlainBackup(List<Files> namespaces) {
   static Reading<PlainBackup> read(JobFacts facts, String url) {
     List<String> paths = facts.lines("plain");
     if (paths.stream()
-        .anyMatch(path -> path.startsWith("owner.") || path.startsWith("manifest.json"))) {
+        .anyMatch(
+            path ->
+                path.startsWith(PersistedKey.BACKUP_OWNER.key())
+                    || path.startsWith(PersistedKey.BACKUP_MANIFEST.key()))) {
       return new Reading.Unknown<>(
           url + " is a single backup of the operator. Move its name from prefix to backupId");
     }

@@ -1,5 +1,6 @@
 package io.acko.domain.backup.store;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.ClusterKey;
 import java.util.Optional;
@@ -7,18 +8,18 @@ import java.util.Optional;
 /** The names of the files that a backup's directory has beside its data (ADR 0082). */
 public final class StoreLayout {
   /** Makes the directory a backup. It is written after the data, and deleted before it. */
-  public static final String MANIFEST = "manifest.json";
+  public static final String MANIFEST = PersistedKey.BACKUP_MANIFEST.key();
 
   /**
    * Written after the manifest, so that a backup that has lost it is not taken for a failed one.
    */
-  public static final String COMPLETE = "complete";
+  public static final String COMPLETE = PersistedKey.BACKUP_COMPLETE.key();
 
   /** Starts the name of the file that is written first. */
-  public static final String OWNER_PREFIX = "owner.";
+  public static final String OWNER_PREFIX = PersistedKey.BACKUP_OWNER.key();
 
   /** Followed by the ID of a confirmed backup, which this one is or continues. */
-  static final String CONFIRMED_PREFIX = "confirmed.";
+  static final String CONFIRMED_PREFIX = PersistedKey.BACKUP_CONFIRMED.key();
 
   /** No name of a Kubernetes object contains it. */
   private static final String SEPARATOR = "_";

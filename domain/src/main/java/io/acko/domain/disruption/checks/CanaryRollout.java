@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.observation.ClusterResource;
@@ -24,7 +25,7 @@ import java.util.Optional;
  */
 public final class CanaryRollout {
   /** The annotation that approves a rollout. Its value must be the {@linkplain #target target}. */
-  static final String APPROVAL_ANNOTATION = "acko.io/approve-canary";
+  static final String APPROVAL_ANNOTATION = PersistedKey.APPROVE_CANARY.key();
 
   private CanaryRollout() {}
 

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
 public record DataLossOverride(
     ClusterKey cluster, String value, String changeId, List<String> caches) {
   /** The annotation that lists the namespaces and the ID of the change. */
-  public static final String ANNOTATION = "acko.io/allow-data-loss";
+  public static final String ANNOTATION = PersistedKey.ALLOW_DATA_LOSS.key();
 
   private static final String SEPARATOR = "@";
 

@@ -8,6 +8,7 @@ import io.acko.domain.aerospike.diff.ParameterChange;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.SetConfigCommand;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
@@ -47,7 +48,8 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
 
   /** Returns the factors in the data of a ConfigMap; none if its file cannot be parsed. */
   public static ReplicationFactors inFile(JsonObject data) {
-    Reading<ConfFile> file = ConfParser.parse(data.text("aerospike.conf").orElse(""));
+    Reading<ConfFile> file =
+        ConfParser.parse(data.text(PersistedKey.AEROSPIKE_CONF.key()).orElse(""));
     return of(file.known().map(conf -> conf.blocks("namespace")).orElse(List.of()));
   }
 

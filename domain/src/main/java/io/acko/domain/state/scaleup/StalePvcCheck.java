@@ -1,5 +1,6 @@
 package io.acko.domain.state.scaleup;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.ObservedCluster;
@@ -29,7 +30,7 @@ import java.util.Optional;
  */
 public final class StalePvcCheck {
   /** The cluster annotation that lists the pods that may reuse existing PVCs. */
-  public static final String ANNOTATION = "acko.io/reuse-pvcs";
+  public static final String ANNOTATION = PersistedKey.REUSE_PVCS.key();
 
   private StalePvcCheck() {}
 

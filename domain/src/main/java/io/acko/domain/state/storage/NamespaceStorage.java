@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
@@ -91,7 +92,7 @@ public record NamespaceStorage(
    * its ConfigMap is missing or cannot be parsed.
    */
   static List<NamespaceStorage> inConfigMap(ObservedCluster observed, int rack, Storage storage) {
-    String text = observed.configMapEntry(rack, "aerospike.conf").orElse("");
+    String text = observed.configMapEntry(rack, PersistedKey.AEROSPIKE_CONF.key()).orElse("");
     return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
         ? in(conf, storage)
         : List.of();

@@ -3,6 +3,7 @@ package io.acko.domain.state.storage;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
  */
 public final class SupersededStorage {
   /** Followed by the hash of the configuration. The value has its namespaces. */
-  private static final String PREFIX = "superseded.acko.io/";
+  private static final String PREFIX = PersistedKey.SUPERSEDED_CONFIG.key();
 
   private SupersededStorage() {}
 
@@ -86,7 +87,7 @@ public final class SupersededStorage {
             });
     String hash = ConfigHash.in(configMap.map("data"));
     if (!hash.isEmpty()) {
-      files.put(hash, configMap.text("data", "aerospike.conf").orElse(""));
+      files.put(hash, configMap.text("data", PersistedKey.AEROSPIKE_CONF.key()).orElse(""));
     }
     return files;
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -19,7 +20,7 @@ import java.util.Optional;
  */
 public record PodSpecHashAlias(String foreign, String own) {
   /** The StatefulSet annotation that stores the alias. */
-  public static final String ANNOTATION = "acko.io/adopted-podspec-hash";
+  public static final String ANNOTATION = PersistedKey.ADOPTED_PODSPEC_HASH.key();
 
   private static final String EQUALS = "=";
 

@@ -9,6 +9,7 @@ import io.acko.adapters.ui.file.InputFiles;
 import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.RenderedManifests;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.Manifest;
@@ -92,7 +93,7 @@ public final class RenderCommand extends CliCommand {
         out().print(YamlCodec.write(manifest.body()));
       } else if (manifest.ref().kind() == ObjectKind.CONFIG_MAP) {
         out().println("# " + manifest.ref().name());
-        out().print(manifest.body().text("data", "aerospike.conf").orElse(""));
+        out().print(manifest.body().text("data", PersistedKey.AEROSPIKE_CONF.key()).orElse(""));
       }
     }
     return true;

@@ -42,7 +42,7 @@ public final class Explanation {
         || new StatusGlossary().print(name, writer)
         || printFields(writer, "spec." + name)
         || printBackupFields(writer)
-        || AnnotationPrinter.print(name, writer)
+        || PersistedKeyPrinter.print(name, writer)
         || TopicPrinter.print(name, writer);
   }
 
@@ -92,7 +92,7 @@ public final class Explanation {
       similar.addAll(clusters.similar("spec." + name));
     }
     similar.addAll(new StatusGlossary().similar(name));
-    similar.addAll(AnnotationPrinter.similar(name));
+    similar.addAll(PersistedKeyPrinter.similar(name));
     return similar.stream().distinct().limit(8).toList();
   }
 

@@ -13,8 +13,8 @@ import io.acko.domain.aerospike.parameter.ConfigSectionDefinition;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.RemovedParameter;
 import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.breaker.BreakerOpenCause;
-import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
@@ -23,10 +23,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,21 +154,24 @@ class ExplanationTest {
     }
   }
 
-  /** A new annotation or label needs an entry in annotations.properties. */
-  @Test
-  void explainsEveryAnnotationAndLabelOfTheDomain() throws IOException {
-    Pattern literal = Pattern.compile("\"(acko\\.io/[a-z-]+)\"");
-    SortedSet<String> names = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(Path.of("../../domain/src/main/java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        literal.matcher(Files.readString(file)).results().forEach(one -> names.add(one.group(1)));
-      }
-    }
-    Stream.of(AccessAddressType.values()).forEach(type -> names.add(type.nodeAnnotation()));
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {
+        // These names also mean an annotation or a server parameter, which is explained instead.
+        "UNPREFIXED_FORCE_RECONCILE",
+        "CONFIG_HASH_ENTRY",
+        "MIGRATION_HOLD_ENTRY",
+        "MIN_CLUSTER_SIZE"
+      })
+  void explainsPersistedKey(PersistedKey key) {
+    assertThat(explanation(key.displayName()))
+        .startsWith(key.displayName() + "\n")
+        .containsIgnoringWhitespaces(key.location(), key.purpose());
+  }
 
-    assertThat(names)
-        .contains("acko.io/allow-data-loss")
-        .allSatisfy(name -> assertThat(explanation(name)).startsWith(name + "\n"));
+  @Test
+  void findsKeyWithoutItsPrefixOrWithAVariablePart() {
     assertThat(explanation("force-reconcile")).startsWith("acko.io/force-reconcile\n");
     assertThat(explanation("preflight.acko.io/aerospike.conf")).contains("preflight pod");
   }
