@@ -98,8 +98,8 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
    * Returns the errors that stop a reconcile. They are the ones that the webhook would have
    * reported.
    *
-   * @param running whether the cluster has pods; a problem that may only arise later does not stop
-   *     its reconcile
+   * @param running whether the cluster has pods. If it does, findings of severity {@code
+   *     ERROR_UNLESS_RUNNING} do not stop the reconcile
    */
   public List<ValidationFinding> errors(boolean running) {
     return findings.stream()

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * The parts of a pod spec that decide where the pod can run. Preferences are left out.
  *
  * @param nodeAffinity the required one, with {@code nodeSelectorTerms}; empty if there is none
- * @param podAffinity the required terms, like {@code podAntiAffinity}
+ * @param podAffinity the required terms of the pod affinity
+ * @param podAntiAffinity the required terms of the pod anti-affinity
  * @param spread the topology spread constraints that keep a pod from being scheduled
  * @param requests the amount of each resource that the whole pod takes, including {@code pods}
  * @param limits the limits of the whole pod, which only a ResourceQuota restricts

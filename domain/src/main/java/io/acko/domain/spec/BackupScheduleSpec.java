@@ -32,12 +32,15 @@ public record BackupScheduleSpec(
   public static final int DEFAULT_MAX_RECORD_DROP_PERCENT = 33;
 
   /**
-   * {@code spec.retention}. A backup that exceeds either limit is deleted, unless it is the newest.
+   * {@code spec.retention}. A backup that exceeds either limit is deleted, unless it is the last
+   * good backup or a restore still needs it. Nothing is deleted while the newest backup waits for
+   * confirmation.
    *
    * @param maxCount the number of complete backups to keep
    * @param maxAge {@code maxAgeDays}: the age at which a backup is deleted
-   * @param maxRecordDropPercent by how much the records of a namespace may be fewer than in an
-   *     earlier backup, before a person has to confirm the backup
+   * @param maxRecordDropPercent how far the number of records in an Aerospike namespace may drop,
+   *     in percent of the number in an earlier backup. After a larger drop, the user must confirm
+   *     the new backup
    */
   public record Retention(
       Optional<Integer> maxCount, Optional<Duration> maxAge, int maxRecordDropPercent) {}

@@ -30,7 +30,10 @@ public record MonitoringSettings(
    */
   public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.34.0";
 
-  /** The image for an effective spec that names none. The pod spec hash depends on it. */
+  /**
+   * The Go operator's default exporter image, which applies if the effective spec names no image.
+   * The hash that decides whether pods restart depends on this value.
+   */
   public static final String ACKO_IMAGE = "aerospike/aerospike-prometheus-exporter:1.16.1";
 
   /** The default exporter port. */

@@ -35,7 +35,10 @@ public record Disruption(
 
   /** How far a disruption has come. */
   public enum Stage implements ApiEnum {
-    /** It has passed the checks once. Its write may have been sent, but shows no effect yet. */
+    /**
+     * The disruption has passed the safety checks once. The operator may have sent the API request
+     * that stops the pods, but has not seen them stop yet.
+     */
     RECORDED,
     /** Its pods have stopped, and the cluster has not been stable since. */
     STARTED,

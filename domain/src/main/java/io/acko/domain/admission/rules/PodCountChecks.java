@@ -15,7 +15,10 @@ final class PodCountChecks {
 
   private PodCountChecks() {}
 
-  /** Reports anything but a number of at least {@code min} or a percentage from that to 100. */
+  /**
+   * Reports a malformed value. A number must be at least {@code min}, and a percentage must be
+   * between {@code min} and 100.
+   */
   static FieldCheck ifMalformed(int min) {
     return ifField(
         field -> field.isPresent() && !isQuotedNumber(field) && valid(field, min).isEmpty());

@@ -63,7 +63,8 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
   /**
    * Returns the input of {@code change-store.sh}.
    *
-   * @param removal the instruction for a directory, which says whether a failure ends the Job
+   * @param removal the instruction that deletes a directory. If the deletion fails, {@code remove}
+   *     fails the Job, and {@code try-to-remove} lets the Job continue
    */
   static Map<String, String> changes(List<StoreOperation> operations, String removal) {
     Map<String, String> files = new TreeMap<>();

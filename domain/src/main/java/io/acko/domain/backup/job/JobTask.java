@@ -34,7 +34,8 @@ public sealed interface JobTask {
    *
    * @param backupName the name of the AerospikeBackup
    * @param scheduleName the schedule whose retention may delete the backup
-   * @param restore the last restore of a whole backup since the last loss of records
+   * @param restore the cluster's latest restore of a whole backup; empty if there was none, or if
+   *     the cluster has lost records since then
    * @param clusterSpec the spec to record in the manifest
    */
   record Backup(

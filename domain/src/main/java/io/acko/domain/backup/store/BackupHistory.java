@@ -144,8 +144,9 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns the backup for a restore that names none: the last good one, or a newer unreadable one.
-   * That restore fails, because an older backup would lose data without notice.
+   * Returns the backup to restore if the user has not named one. This is normally the last good
+   * backup. If a newer backup is unreadable, that backup is returned and the restore fails, because
+   * restoring an older backup would lose data without notice.
    */
   public Optional<StoredBackup> toRestore() {
     return past.reversed().stream()
