@@ -76,7 +76,8 @@ final class ReconcileRequests {
   }
 
   /**
-   * Returns an object whose last write the caches do not show yet, and forgets the other writes.
+   * Returns an object whose last write the caches do not show yet, and forgets the writes that they
+   * do show.
    */
   Optional<ObjectRef> unseenWrite(ObservedCluster cached) {
     guard = guard.afterObserving(cached);

@@ -137,8 +137,8 @@ final class StatusCommit {
   /**
    * Starts or extends the backoff after a status write that failed or had a conflict.
    *
-   * @param maxDelay the interval of the breaker's trials. No trial runs during this backoff, so a
-   *     longer backoff would delay them
+   * @param maxDelay the breaker's longest backoff, which also spaces its trials after transient
+   *     failures. No trial runs during this backoff, so a longer backoff would delay them
    */
   void notWritten(ClusterResource resource, StepOutcome outcome, Duration maxDelay) {
     // Conflicts back off only while the cache keeps the version that caused them.

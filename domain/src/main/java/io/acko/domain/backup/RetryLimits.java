@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 final class RetryLimits {
 
   /**
-   * How long a restore is still retried after its circuit breaker has opened. Later, the user may
-   * have forgotten the restore, and would not expect it to write records.
+   * How long a restore that has written nothing is still retried after its circuit breaker has
+   * opened. Later, the user may have forgotten the restore, and would not expect it to write
+   * records.
    */
   private static final Duration RESTORE_TRIALS = Duration.ofHours(1);
 

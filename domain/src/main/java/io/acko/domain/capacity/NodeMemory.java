@@ -40,9 +40,9 @@ public record NodeMemory(double systemBytes, double otherBytes, double podLimitB
   }
 
   /**
-   * Returns the memory that an empty server needs. It is taken as 0 if the pod's limit is below the
-   * usual amount, because the preflight (a trial start in a separate pod) tests whether the server
-   * can run with that limit.
+   * Returns the memory that an empty server needs. It is taken as 0 if the pod has no limit, or one
+   * that does not exceed the usual amount. In the second case, the preflight (a trial start in a
+   * separate pod) tests whether the server can run with that limit.
    */
   double idleBytes() {
     return podLimitBytes > IDLE_BYTES ? IDLE_BYTES : 0;

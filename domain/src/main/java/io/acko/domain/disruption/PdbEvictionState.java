@@ -56,9 +56,9 @@ public enum PdbEvictionState {
   }
 
   /**
-   * Returns whether the status still lists a member as missing, which it does until the member has
-   * been back for a while. This reveals a node that responds only now and then, although its
-   * cluster key stays the same.
+   * Returns whether the status still lists a member as missing. After repeated outages, it does so
+   * until the member has been back for a while. This reveals a node that responds only now and
+   * then, although its cluster key stays the same.
    */
   private static boolean hadMissingMember(SafetyContext context) {
     return context.observed().resource().status().members().entrySet().stream()

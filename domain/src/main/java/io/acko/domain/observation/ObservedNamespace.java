@@ -28,9 +28,9 @@ public record ObservedNamespace(
     boolean hasExpirations) {
 
   /**
-   * Returns whether the namespace is in stop-writes or has no free storage block left. The node may
-   * still accept writes into the blocks that it has already begun to fill. {@link ServiceState}
-   * shows whether it really rejects writes.
+   * Returns whether the namespace is in stop-writes or has no free storage block left. In the
+   * second case, the node may still accept writes into the blocks that it has already begun to
+   * fill. {@link ServiceState} shows whether it really rejects writes.
    */
   public boolean isFull() {
     return stopWrites.is(true) || storage.hasAtMostWritableBlocks(0);

@@ -61,8 +61,8 @@ public record RestoreSpec(
 
   /**
    * Returns the Job settings that a restore inherits from a backup or schedule. The restore needs
-   * the same identity and images to read the files. It does not inherit the rate limits and the
-   * deadline, which would only delay it.
+   * the same identity and images to read the files. It does not inherit the rate limits, which
+   * would only delay it, or the deadline.
    */
   public static JsonObject inheritedJob(JsonObject spec) {
     return spec.map("job")

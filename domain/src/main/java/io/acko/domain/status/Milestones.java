@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param hasMonitoringObjects whether a ServiceMonitor or PrometheusRule may exist. They are not
  *     watched
  * @param acceptedSpecFails whether the spec that is being rolled out fails on a pod or has not
- *     reached the StatefulSets, while all serving pods still run the previous spec. A deleted or
- *     scaled-down StatefulSet is then restored from the previous spec
+ *     reached the StatefulSets, while all serving pods still run the last fully applied spec. A
+ *     deleted or scaled-down StatefulSet is then restored from that applied spec
  */
 public record Milestones(
     Optional<Instant> readinessChange,

@@ -32,13 +32,14 @@ public record NamespaceStatus(
     DiskPeak diskPeak) {
 
   /**
-   * The highest disk usage seen so far. A starting server can load deleted records that are still
-   * on its disk, and the operator estimates their size from these peaks.
+   * The highest disk usage seen so far; small increases are ignored. A starting server can load
+   * deleted records that are still on its disk, and the operator estimates their size from these
+   * peaks.
    *
    * @param copyBytes the most disk that one copy of all records has occupied in a stable cluster
    * @param nodeBytes the most disk that was occupied on one node at any time
-   * @param usedBytes the largest size of one copy of the live records. It is reset while no server
-   *     reports deletes
+   * @param usedBytes the largest size of one copy of the live records. It follows the current size
+   *     while no server reports a delete, truncation or record eviction
    * @param largeTruncation whether a truncation was large, or happened before the first
    *     observation. It is remembered because new records later hide the fall of the usage
    */

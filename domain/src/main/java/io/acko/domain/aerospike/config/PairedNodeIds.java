@@ -49,8 +49,9 @@ public final class PairedNodeIds {
   }
 
   /**
-   * Returns N such that the fullest of these nodes holds 1/N of the data. The data is uneven when a
-   * node lacks its partner, because only one node of each other pair then takes over replicas.
+   * Returns N such that the fullest of these nodes holds 1/N of the data, counting all replicas.
+   * The data is uneven when a node lacks its partner, because only one node of each other pair then
+   * takes over replicas.
    */
   public static int shares(List<Reading<String>> nodeIds, int replicas) {
     List<Long> hashes =

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 /**
  * Checks that the Aerospike nodes have enough room before a pod is stopped.
  *
- * <p>While a pod is away, the other nodes copy its records and so become fuller. These checks fail
- * if the capacity forecast predicts a breach, which means that a node reaches a limit at which it
- * evicts records or stops writes.
+ * <p>While a pod is away, the other nodes normally copy its records and so become fuller. These
+ * checks fail if the capacity forecast predicts a breach, which means that a node reaches a limit
+ * at which it evicts records or stops writes.
  */
 public final class CapacityChecks {
   /** Why the usage is not known for a while after a migration. */

@@ -142,8 +142,8 @@ public enum SafetyCheck {
   /** No node stops writes while the pods are away or when they start. */
   ENOUGH_CAPACITY(Reason.INSUFFICIENT_CAPACITY, CapacityChecks::checkCapacity),
   /**
-   * If the other nodes have no room to copy the target's records, every pod has the annotation that
-   * pauses migrations while the target is away.
+   * If the forecast relies on the other nodes not copying the target's records, every pod has the
+   * annotation that pauses migrations while the target is away.
    */
   HOLD_PREPARED(Reason.HOLD_NOT_PREPARED, CapacityChecks::checkHoldPrepared),
   /** Record counts are known, so that they can be compared after the scale-down. */

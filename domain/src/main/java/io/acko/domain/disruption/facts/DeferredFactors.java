@@ -40,7 +40,8 @@ public final class DeferredFactors {
     for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = desired.getKey();
       // If the user accepts data loss, the factor is lowered at once, because the change may need
-      // the room of the second replicas. In a cluster of one pod, that would free no room.
+      // the room of the second replicas. That is not done if the spec has one pod, because a single
+      // pod gains no room from it.
       boolean isExpendable = context.spec().size() > 1 && context.dataLossOverride().covers(name);
       int present = desired.getValue() == 1 && !isExpendable ? presentFactor(context, name) : 1;
       if (present > 1) {

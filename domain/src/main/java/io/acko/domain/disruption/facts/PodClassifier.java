@@ -21,8 +21,8 @@ import java.util.Optional;
  */
 record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopology topology) {
   /**
-   * A PVC that is at most this much older than its pod was not used by an earlier pod. No pod can
-   * start, receive a partition and be replaced within this time.
+   * A PVC whose pod was created within this time after it has no records from an earlier pod. No
+   * pod can start, receive a partition and be replaced within this time.
    */
   private static final Duration CREATED_TOGETHER = Duration.ofSeconds(3);
 

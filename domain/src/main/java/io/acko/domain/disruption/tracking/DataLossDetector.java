@@ -328,8 +328,8 @@ public final class DataLossDetector {
 
   /**
    * Finds the namespaces that may have lost recent writes because servers were killed. A server
-   * acknowledges a write before it flushes the write to disk. It flushes on SIGTERM, so a normal
-   * pod deletion loses nothing (server 8.1.2).
+   * acknowledges a write before it flushes the write to disk. It also flushes when it shuts down on
+   * SIGTERM (server 8.1.2).
    */
   private static Optional<PossibleDataLoss> unflushedWrites(RecordHolders holders, Instant time) {
     SafetyContext context = holders.context();

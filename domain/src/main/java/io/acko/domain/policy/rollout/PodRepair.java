@@ -46,8 +46,9 @@ public final class PodRepair {
   /** Returns the replacement, or the reason why it waits. */
   static PolicyResult plan(ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
     RestartReason reason = rollout.reason(pod);
-    // The usual restart step may be an eviction. If all pods are down, or this is the only pod, a
-    // PDB would refuse that eviction forever. In such cases the pod is deleted directly.
+    // The usual restart step may be an eviction, which a PDB could refuse forever. The pod is
+    // deleted directly if its server is known to be down, if the cluster has never formed, or if
+    // there is no other pod.
     boolean guarded =
         !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
     String why = "the pod was already not ready and needed a restart: " + reason.text();

@@ -20,10 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prevents a scale-up from evicting records. When Aerospike evicts records, it remembers a cutoff
- * time, and drops the records that expire before it. A new server would apply that cutoff to all
- * records that it receives, even to those written after the eviction (8.1.2). The policy therefore
- * resets the cutoff before pods are added.
+ * Prevents a scale-up from evicting records. When Aerospike evicts records, it drops those that
+ * expire before a cutoff time, and remembers that time. A new server repeats the eviction once,
+ * shortly after it joins. That affects the records that it has received by then, even those written
+ * after the first eviction (8.1.2, nsup.c). The policy therefore resets the cutoff before pods are
+ * added.
  */
 public final class EvictionCutoffPolicy implements ReconcilePolicy {
   private static final Duration RECHECK = Duration.ofSeconds(10);
@@ -83,8 +84,9 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether the namespace is evicting records now. It may then get a new cutoff after every
-   * reset, so the scale-up must not wait until the cutoff is gone.
+   * Returns whether the forecast for the present nodes reaches a limit at which the namespace
+   * evicts records. It may then get a new cutoff after every reset, so the scale-up must not wait
+   * until the cutoff is gone.
    */
   private static boolean isEvicting(ReconcileContext context, String namespace) {
     return CapacityFacts.of(context.safety())

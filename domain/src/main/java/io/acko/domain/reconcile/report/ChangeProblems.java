@@ -126,9 +126,10 @@ final class ChangeProblems {
   }
 
   /**
-   * Reports that the PDB refuses drains because an eviction could lose data. The operator cannot
-   * see whether a drain is waiting, so it always reports this. The command in the message depends
-   * on the status, so it is computed from {@code next}, the status that is about to be written.
+   * Reports that the PDB refuses drains because an eviction could lose data or stop writes. The
+   * operator cannot see whether a drain is waiting, so it always reports this. The command in the
+   * message depends on the status, so it is computed from {@code next}, the status that is about to
+   * be written.
    */
   static Optional<Problem> refusedDrains(StatusInput input, ClusterStatus next) {
     ObservedCluster observed = input.inEffect();

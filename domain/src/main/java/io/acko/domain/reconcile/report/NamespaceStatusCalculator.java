@@ -196,9 +196,9 @@ public final class NamespaceStatusCalculator {
   }
 
   /**
-   * Returns the peak size of one copy of the records. If no server reports deletes, the current
-   * size is the peak. Any decrease then came from expired records, which a restart does not bring
-   * back.
+   * Returns the peak size of one copy of the records. If no server reports a delete, truncation or
+   * record eviction, the current size is the peak. Any decrease then came from expired records,
+   * which a restart does not bring back.
    */
   private long peakUsedBytes(long stored) {
     long used = usedByOneCopy();
@@ -298,8 +298,7 @@ public final class NamespaceStatusCalculator {
       return Optional.of(
           data >= NEARLY_FULL * WARNING_END ? Reason.NEARLY_FULL : Reason.INDEXES_NEARLY_FULL);
     }
-    // A full node is already reported as stop-writes or record eviction, and needs no further
-    // warning.
+    // Stop-writes and record evictions are reported as problems of their own.
     if (previous.isEmpty() && nodes.stream().anyMatch(node -> node.namespace().isFull())) {
       return Optional.empty();
     }

@@ -30,7 +30,7 @@ import java.util.Set;
  * <p>No statistic counts those records, so the class compares the nodes. Clients fill all
  * partitions evenly, but returned records fill only those of the restarted node. The evidence is
  * therefore a node with clearly more data per partition than a node that has run longer and reports
- * deletes.
+ * removed records.
  */
 final class ReturnedRecords {
   private static final Set<Reason> LACK_OF_ROOM =

@@ -11,8 +11,8 @@ import java.util.Optional;
  * Maintains the list of pods whose volumes are already initialized, in the rack's ConfigMap.
  *
  * <p>If a volume has an init or wipe method, a starting pod normally waits until the operator has
- * decided whether to erase that volume. A listed pod skips the wait if its volumes show that they
- * were used. It can therefore restart while the operator is down.
+ * decided whether to erase that volume. A listed pod stops waiting after a timeout, if its volumes
+ * show that they were used. It can therefore restart while the operator is down.
  */
 public final class InitializedPods {
 
