@@ -179,7 +179,7 @@ public enum Reason implements ApiEnum {
       "ReplicasIncomplete",
       Category.BLOCKED,
       "an Aerospike node ran out of free blocks and may lack some writes, and the pod that has those writes would be emptied or removed",
-      "if deleted records have returned after a crash, delete those records again; otherwise restart all pods once without a refill, or repeat the missing writes, or accept the loss with the command in the message"),
+      "if deleted records have returned after a crash, delete those records again; in any case you can restart all pods once without a refill, or repeat the missing writes, or accept the loss with the command in the message"),
   DATA_NOT_PERSISTED(
       "DataNotPersisted",
       Category.BLOCKED,
@@ -793,7 +793,7 @@ public enum Reason implements ApiEnum {
   EVICTION_WOULD_LOSE_DATA(
       "EvictionWouldLoseData",
       Category.EXPECTED_WAIT,
-      "it is not safe to drain a Kubernetes node, because the eviction of a pod could lose acknowledged writes or make the Aerospike nodes reject new ones",
+      "it is not safe to drain a Kubernetes node, because the eviction of a pod could lose acknowledged writes or make the Aerospike nodes reject new ones; the operator uses the PDB to make such a drain wait",
       "follow the message before you drain a Kubernetes node"),
   CONFIRMING_STABILITY(
       "ConfirmingStability",
