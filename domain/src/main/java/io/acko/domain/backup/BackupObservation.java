@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * Everything that one reconcile of a backup, restore or schedule has read.
  *
  * @param neighbors the backups, restores and schedules in the same namespace
- * @param cluster empty if it does not exist
- * @param cron the first scheduled time after a given time, if the resource is a schedule
+ * @param cluster the cluster that the resource refers to; empty if that cluster does not exist
+ * @param cron for a schedule, returns the first scheduled time after a given time
  * @param rejection the write that has failed in this reconcile. After such a failure, the reconcile
  *     is planned a second time
  */
@@ -42,7 +42,7 @@ public record BackupObservation(
     return new BackupObservation(written, neighbors, cluster, job, cron, Optional.of(failed), now);
   }
 
-  /** Returns what is known about another resource of the same cluster, which excludes its Job. */
+  /** Returns an observation of another resource of the same cluster. The result contains no Job. */
   BackupObservation of(BackupResource other) {
     return new BackupObservation(
         other, neighbors, cluster, ObservedJob.NONE, cron, Optional.empty(), now);

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The result of planning one reconcile of a backup, restore or schedule.
  *
- * @param writes in order; each runs only if all earlier ones have succeeded
+ * @param writes the writes, in order. A write runs only if all earlier writes have succeeded
  */
 public record BackupPlan(List<BackupWrite> writes, Requeue requeue) {
 

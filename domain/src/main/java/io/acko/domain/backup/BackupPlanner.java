@@ -24,7 +24,10 @@ public final class BackupPlanner {
   /** How long after its completion a resource is still checked for a Job that was not deleted. */
   private static final Duration CLEANUP_PERIOD = Duration.ofHours(1);
 
-  /** Leaves room for the suffix in a label value, which has at most 63 characters. */
+  /**
+   * The maximum length of a Job name without its suffix. The whole name must fit into a label
+   * value, which has at most 63 characters.
+   */
   private static final int JOB_NAME_PREFIX = 54;
 
   private final CircuitBreakerConfig config;
@@ -77,7 +80,10 @@ public final class BackupPlanner {
     };
   }
 
-  /** Runs the rules of the webhook, so that a resource is equally safe without it. */
+  /**
+   * Runs the same validation rules as the admission webhook, so that an invalid resource is refused
+   * even if the webhook is not installed.
+   */
   static Optional<Failure> validate(BackupObservation observed) {
     BackupKey key = observed.resource().metadata().key();
     JsonObject metadata =

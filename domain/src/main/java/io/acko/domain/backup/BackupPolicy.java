@@ -71,7 +71,7 @@ final class BackupPolicy {
 
   /**
    * Waits for an unfinished restore, or for another running backup. A backup of a partly restored
-   * cluster would become the newest one, and replace a good one.
+   * cluster would become the newest backup, and replace a good backup.
    */
   private Optional<JobProgress> otherTransfer(ObservedCluster cluster) {
     return observed

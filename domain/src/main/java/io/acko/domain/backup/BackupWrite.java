@@ -12,7 +12,10 @@ import java.util.Map;
 /** A write that the reconcile of a backup, restore or schedule makes. */
 public sealed interface BackupWrite {
 
-  /** Returns whether the status has to explain a failure of this write. Others are only retried. */
+  /**
+   * Returns whether the status has to explain a failure of this write. If not, a failed write is
+   * only retried.
+   */
   default boolean isFailureReported() {
     return this instanceof CreateJob
         || this instanceof CreateBackup
@@ -38,7 +41,10 @@ public sealed interface BackupWrite {
   /** Deletes an AerospikeBackup, which does not delete its files. */
   record DeleteBackup(BackupMetadata backup) implements BackupWrite {}
 
-  /** Removes the force-reconcile annotations, so that the same command works again. */
+  /**
+   * Removes the force-reconcile annotations, so that the user can force another retry with the same
+   * command.
+   */
   record RemoveRetryTokens() implements BackupWrite {}
 
   /** Records an event on the resource. */

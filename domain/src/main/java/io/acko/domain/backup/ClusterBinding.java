@@ -18,12 +18,18 @@ import java.util.Optional;
  * resource that has this annotation but no status, or whose annotation names another cluster.
  */
 final class ClusterBinding {
-  /** The UID of the cluster; empty while there is none. */
+  /**
+   * The annotation that holds the UID of the cluster. Its value is empty while the cluster does not
+   * exist.
+   */
   private static final String ANNOTATION = PersistedKey.ACCEPTED_FOR.key();
 
   private ClusterBinding() {}
 
-  /** Returns why the resource must not run, unless a person has asked for a retry. */
+  /**
+   * Returns why the resource must not run; empty if it may run. A resource in the phase {@code
+   * Failed} is not checked, so that the user can request a retry.
+   */
   static Optional<Failure> violation(BackupObservation observed) {
     BackupResource resource = observed.resource();
     String accepted = resource.metadata().annotations().get(ANNOTATION);
@@ -46,8 +52,8 @@ final class ClusterBinding {
   }
 
   /**
-   * Returns the write that sets the annotation, if it is still needed. It must run after the status
-   * write and before a Job is created.
+   * Returns the write that sets the annotation, or empty if no write is needed. The write must run
+   * after the status write and before a Job is created.
    */
   static Optional<BackupWrite> write(BackupObservation observed) {
     String uid = clusterUid(observed);

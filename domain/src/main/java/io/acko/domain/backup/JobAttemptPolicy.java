@@ -57,7 +57,7 @@ import java.util.stream.Stream;
  */
 final class JobAttemptPolicy {
 
-  /** Annotation of a Job: a JSON object that says which attempt it is. */
+  /** Annotation of a Job: a JSON object that identifies the attempt that the Job runs. */
   static final String ATTEMPT = PersistedKey.ATTEMPT.key();
 
   /** The note on a restore's Job that says whether an earlier attempt may have written records. */
@@ -65,13 +65,17 @@ final class JobAttemptPolicy {
 
   private static final String ATTEMPT_FAILED = "AttemptFailed";
 
-  /** Jobs and clusters are polled, less often the longer the wait has lasted. */
+  /**
+   * The shortest interval for polling a Job or a cluster. The interval grows during a long wait.
+   */
   private static final Duration MIN_POLL = Duration.ofSeconds(1);
 
   private static final Duration MAX_POLL = Duration.ofSeconds(15);
   private static final int POLLS_PER_AGE = 20;
 
-  /** The errors which prove that the Job was not created. After any other error, it may exist. */
+  /**
+   * The errors which prove that the Job was not created. After any other error, the Job may exist.
+   */
   private static final Set<FailureReason> REFUSED =
       Set.of(
           FailureReason.REJECTED_BY_API_SERVER,
@@ -106,8 +110,8 @@ final class JobAttemptPolicy {
    * a new attempt.
    *
    * <p>The operator version is not part of that input, because users do not expect a failed backup
-   * or restore to run after an upgrade. For a schedule, the newest backup is part of it, so each
-   * new backup gives a failed retention another try.
+   * or restore to run after an upgrade. For a schedule, the newest backup is part of the input, so
+   * each new backup gives a failed retention another try.
    */
   private static CircuitBreakerDecision permit(
       BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
@@ -162,9 +166,11 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Follows the active Job, or lets the caller decide what comes next if the breaker permits it.
+   * Checks the progress of the active Job. If there is no active Job and the breaker permits an
+   * attempt, the caller decides what comes next.
    *
-   * @param next is called without an active Job, if the spec is valid and the cluster exists
+   * @param next is called when an attempt may start, which requires a valid spec and an existing
+   *     cluster
    * @param ended is called with the result of the active Job
    * @param report is called in every other case
    */
@@ -239,7 +245,7 @@ final class JobAttemptPolicy {
 
   /**
    * Describes what the active Job is doing. A Job that cannot start is shown as waiting instead of
-   * running, so that others do not wait for it.
+   * running, so that other backups and restores do not wait for it.
    */
   private JobProgress activity(List<JsonObject> pods) {
     Optional<String> obstacle = JobResults.obstacle(observed.job());
@@ -257,7 +263,10 @@ final class JobAttemptPolicy {
     return running(BackupReason.JOB_RUNNING, withLastFailure("Job " + name + step));
   }
 
-  /** Returns whether neither the active attempt of a restore nor an earlier one wrote a record. */
+  /**
+   * Returns whether a restore has an active attempt, and is known to have written no record in any
+   * attempt.
+   */
   boolean isOnlyAttemptWithoutWrites() {
     return stored.activeJob().isPresent() && hasNotStarted() && !notes().isTrue(REPEATED);
   }
@@ -289,7 +298,10 @@ final class JobAttemptPolicy {
     return observed.job().pods().stream().filter(pod -> isOwnedBy(pod, job)).toList();
   }
 
-  /** Returns what {@link #start} has noted on the Job that exists or was just rejected. */
+  /**
+   * Returns the notes that {@link #start} has put into the Job's annotation. If the creation of the
+   * Job has just failed, they are read from the manifest that was sent.
+   */
   JsonObject notes() {
     return observed
         .job()
@@ -310,7 +322,7 @@ final class JobAttemptPolicy {
         .orElse(JsonObject.EMPTY);
   }
 
-  /** Starts a Job, or waits until the former one is gone. */
+  /** Starts a Job, or waits until the previous Job is gone. */
   JobProgress start(
       JobTask task, BackupDestination destination, BackupJobSettings settings, JsonObject notes) {
     Optional<String> invalid =
@@ -426,7 +438,7 @@ final class JobAttemptPolicy {
         .findFirst();
   }
 
-  /** Records the success of the active Job, and deletes it. */
+  /** Records the success of the active Job, and deletes the Job. */
   JobProgress succeeded(BackupReason plain, String result, List<String> warnings) {
     BackupReason reason = warnings.isEmpty() ? plain : BackupReason.COMPLETED_WITH_WARNINGS;
     ClusterEvent.Severity severity =
@@ -478,7 +490,7 @@ final class JobAttemptPolicy {
         progress.requeue());
   }
 
-  /** Counts a result that is not the success of the Job's task. */
+  /** Counts a failure for a Job that has failed or has reported an unexpected result. */
   JobProgress failed(JobResult result) {
     return failed(
         result instanceof JobResult.Failed(Failure failure)
@@ -566,9 +578,9 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns the attempts without an active Job. If a Job exists that the status has not counted,
-   * the status is stale or was lost. Counting that Job forces a status write. With a stale status
-   * the write fails, and the Job is not deleted by mistake.
+   * Returns the record of attempts for a status that has no active Job. If a Job exists that the
+   * status has not counted, the status is stale or was lost. Counting that Job forces a status
+   * write. With a stale status the write fails, and the Job is not deleted by mistake.
    */
   private JobAttempts idle(CircuitBreaker breaker) {
     return attempts(Math.max(stored.count(), number()), Optional.empty(), breaker);

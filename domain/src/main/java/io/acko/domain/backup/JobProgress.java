@@ -68,7 +68,10 @@ record JobProgress(
         reason.equals(BackupReason.WAITING_FOR_JOB.text()));
   }
 
-  /** Returns the kstatus conditions. Each keeps its transition time while its status stays. */
+  /**
+   * Returns the conditions Ready, Reconciling and Stalled (the kstatus convention). A condition
+   * keeps its transition time until its status changes.
+   */
   List<Condition> conditions(List<Condition> before, BackupObservation observed) {
     return Stream.of(ConditionType.READY, ConditionType.RECONCILING, ConditionType.STALLED)
         .map(type -> condition(type, before, observed))
@@ -99,7 +102,7 @@ record JobProgress(
             .orElse(observed.statusTime()));
   }
 
-  /** Returns the plan that stores the status, if it has changed, before the other writes. */
+  /** Returns the plan. If the status has changed, the plan stores it before all other writes. */
   BackupPlan plan(BackupResource updated, BackupObservation observed) {
     List<BackupWrite> all = new ArrayList<>();
     if (!updated.equals(observed.resource())) {

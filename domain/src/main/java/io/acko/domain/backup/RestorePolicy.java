@@ -43,9 +43,9 @@ final class RestorePolicy {
   private static final String CLUSTER_KEY = "clusterKey";
 
   /**
-   * A restore with an open circuit breaker counts as in progress from this long before its next
-   * attempt. The time exceeds the lag of a cache, so that no other Job starts together with that
-   * attempt.
+   * While its circuit breaker is open, a restore does not count as in progress. It counts again
+   * this long before its next attempt. This time is longer than the lag of a cache, so that no
+   * other Job starts together with the attempt.
    */
   private static final Duration BEFORE_TRIAL = Duration.ofSeconds(30);
 
@@ -64,8 +64,8 @@ final class RestorePolicy {
       BackupDestination destination, Optional<BackupId> id, BackupJobSettings settings) {}
 
   /**
-   * Returns whether a restore runs or will run soon. One that still lacks its backup does not
-   * count.
+   * Returns whether a restore runs or will run soon. A restore that still waits for its
+   * AerospikeBackup does not count.
    */
   static boolean isInProgress(BackupResource.Restore restore, BackupObservation observed) {
     return switch (restore.status().phase()) {
@@ -99,7 +99,10 @@ final class RestorePolicy {
             .noneMatch(started::isBefore);
   }
 
-  /** Returns the backup that a restore reads or will read, unless that is "the newest". */
+  /**
+   * Returns the backup that a restore reads or will read; empty if the backup's ID is not known
+   * yet.
+   */
   static Optional<BackupId> backupId(BackupResource.Restore restore, BackupObservation observed) {
     return restore
         .status()
@@ -121,7 +124,8 @@ final class RestorePolicy {
   }
 
   private BackupPlan next(ObservedCluster cluster) {
-    // The cluster deletes such a restore, but not while it is paused or its spec is blocked.
+    // The cluster's reconcile deletes a cancelled bootstrap restore, but not while the cluster is
+    // paused or its spec is blocked.
     if (BootstrapState.isCancelled(cluster.resource(), restore)) {
       return report(
           job.waitingForCluster(
@@ -222,9 +226,9 @@ final class RestorePolicy {
   }
 
   /**
-   * Checks that a namespace can take the backup; empty if it can. A repeated attempt does not
-   * require an empty namespace, because it finds the records of the earlier attempt. It keeps
-   * those, and any that clients have written.
+   * Returns why the backup cannot be restored into a namespace now; empty if it can be restored. A
+   * repeated attempt does not require an empty namespace, because it finds the records of the
+   * earlier attempt. The attempt keeps those records, and any records that clients have written.
    */
   private Optional<JobProgress> check(
       BackupSummary.Namespace namespace, StableCluster cluster, boolean repeated) {
@@ -236,7 +240,7 @@ final class RestorePolicy {
               .formatted(name, String.join(", ", cluster.namespaces())));
     }
     Optional<Long> records = cluster.records(name).known();
-    // The manifest has no size for a set.
+    // The manifest does not record the size of individual sets.
     Load load =
         restore.spec().sets().isEmpty()
             ? Load.of(namespace.records(), namespace.dataBytes())
@@ -333,8 +337,9 @@ final class RestorePolicy {
 
   /**
    * Checks that the cluster has the restored records. The Job has counted acknowledged writes, but
-   * the failure of an Aerospike node can lose those, and other records could hide the loss in the
-   * total. The restore is therefore repeated if any node has joined or left.
+   * the failure of an Aerospike node can lose those writes. The total count may not show the loss,
+   * because it includes other records. The restore is therefore repeated if any node has joined or
+   * left.
    */
   private JobProgress count(JobResult.Restored restored, StableCluster cluster) {
     if (!job.notes().text(CLUSTER_KEY).equals(Optional.of(cluster.key()))) {
@@ -451,7 +456,7 @@ final class RestorePolicy {
 
   /**
    * Reports the progress. If the only attempt has ended before its first write, the status forgets
-   * it, so that the next attempt checks again that the namespaces are empty.
+   * that attempt. The next attempt then checks again that the namespaces are empty.
    */
   private BackupPlan report(JobProgress progress) {
     boolean untouched =

@@ -25,9 +25,9 @@ final class RetentionPolicy {
   private RetentionPolicy() {}
 
   /**
-   * Returns a value that changes whenever the store has to be listed again. Backups of the cluster
-   * that this schedule did not create change it too, because the newest backup may need the user's
-   * confirmation.
+   * Returns a value that changes whenever the store has to be listed again. The value also changes
+   * with a backup of the cluster that this schedule did not create, because the newest backup may
+   * need the user's confirmation.
    */
   static Optional<String> trigger(BackupResource.Schedule schedule, BackupObservation observed) {
     Optional<String> store = schedule.spec().backup().destination().map(BackupDestination::url);
@@ -54,9 +54,9 @@ final class RetentionPolicy {
   }
 
   /**
-   * Returns by how many percent the number of records may drop before a backup needs the user's
-   * confirmation. All backups of a cluster in one store are compared with each other, so the lowest
-   * value of its schedules applies.
+   * Returns the largest tolerated drop in the number of records, in percent. After a larger drop,
+   * the user must confirm the backup. All backups of a cluster in one store are compared with each
+   * other, so the lowest value among the cluster's schedules for that store applies.
    */
   static int maxDropPercent(BackupDestination destination, BackupObservation observed) {
     Optional<String> store = Optional.of(destination.url());
@@ -102,7 +102,10 @@ final class RetentionPolicy {
     return backup.compareTo(older) > 0 && !backup.startedAt().isAfter(now);
   }
 
-  /** Removes the backups that a restore still needs, or would need for a retry. */
+  /**
+   * Returns the selection without the backups that a restore still needs, or would need for a
+   * retry.
+   */
   static List<BackupId> withoutRestored(List<BackupId> selected, BackupObservation observed) {
     List<BackupId> needed =
         observed

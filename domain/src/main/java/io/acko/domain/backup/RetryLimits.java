@@ -25,15 +25,17 @@ final class RetryLimits {
    */
   private static final Duration RESTORE_TRIALS = Duration.ofHours(1);
 
-  /** Says that the retries have stopped, if the failure itself explains why. */
+  /**
+   * The message that the retries have stopped. It is used alone if the failure itself explains why.
+   */
   static final String NO_RETRY = "The operator does not try again";
 
   private RetryLimits() {}
 
   /**
-   * Returns a sentence that says why no further attempt is made; empty if one is.
+   * Returns a sentence that says why no further attempt is made; empty if the retries continue.
    *
-   * @param breaker has recorded at least one failure
+   * @param breaker a breaker that has recorded at least one failure
    * @param mayHaveWritten false only if a restore is known to have written no record
    */
   static Optional<String> reasonToStop(
@@ -79,9 +81,10 @@ final class RetryLimits {
   /**
    * Returns the name of a newer restore that replaces this one.
    *
-   * <p>A user who sees a restore fail often creates a corrected one. The first restore must then
-   * neither delay the second nor write after it. A restore of other namespaces or sets is not such
-   * a correction, so it replaces the first restore only if that one's circuit breaker is open.
+   * <p>A user who sees a restore fail often creates a corrected restore. The first restore must
+   * then neither delay the second nor write after it. A restore of other namespaces or sets is not
+   * such a correction. It replaces the first restore only if the circuit breaker of the first
+   * restore is open.
    */
   private static Optional<String> successor(
       BackupResource.Restore restore, CircuitBreaker breaker, BackupObservation observed) {
@@ -112,8 +115,8 @@ final class RetryLimits {
 
   /**
    * Returns whether the time for retries has run out. The restore of {@code spec.bootstrap} has no
-   * time limit, provided that it refuses namespaces that have records. The user cannot forget that
-   * restore, because the cluster is not Ready without it.
+   * time limit, provided that it requires empty namespaces. The user cannot forget that restore,
+   * because the cluster is not Ready without it.
    */
   private static boolean isTooLate(
       BackupResource.Restore restore, BreakerOpenState open, Instant now) {

@@ -153,7 +153,10 @@ final class SchedulePolicy {
         retention, applied, pending, schedule.status().unconfirmed(), schedule.status().kept());
   }
 
-  /** Adds the backups to create and delete to what was decided about the retention. */
+  /**
+   * Builds the plan from the progress of the retention. It adds the writes that create and delete
+   * AerospikeBackups.
+   */
   private BackupPlan report(
       JobProgress retention,
       Optional<String> applied,
@@ -283,7 +286,7 @@ final class SchedulePolicy {
         inPhase(BackupPhase.FAILED).toList().reversed().stream().skip(FAILED_KEPT));
   }
 
-  /** Returns the most serious problem, for the conditions. */
+  /** Returns the most serious problem of the schedule, which its conditions then show. */
   private JobProgress health(JobProgress retention, boolean overdue, Optional<Instant> next) {
     if (retention.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text())) {
       return retention;

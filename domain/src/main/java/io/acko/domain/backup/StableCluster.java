@@ -47,8 +47,9 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /**
-   * Returns the cluster, unless all replicas of a partition could be on unready pods that the
-   * safety checks ignore. A backup would read such a partition as empty.
+   * Returns the cluster if every partition is available. The safety checks may ignore some unready
+   * pods. If those pods could hold all replicas of a partition, the result is unknown, because a
+   * backup would read that partition as empty.
    */
   private static Reading<StableCluster> withAllPartitions(
       ObservedCluster observed, String key, Set<String> ignored) {
@@ -92,7 +93,8 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /**
-   * Returns the namespaces that the nodes have, which during a change are not those of the spec.
+   * Returns the namespaces that the nodes have. During a change, they can differ from the
+   * namespaces in the spec.
    */
   List<String> namespaces() {
     return namespacesOfNodes().flatMap(all -> all.keySet().stream()).distinct().sorted().toList();

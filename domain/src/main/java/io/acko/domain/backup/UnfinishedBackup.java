@@ -16,13 +16,16 @@ import java.util.Optional;
  */
 record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
 
-  /** Leaves time for an autoscaler to add a Kubernetes node, or for a volume to be attached. */
+  /**
+   * How long a Job may be unable to start before the schedule reports the problem. This leaves time
+   * for an autoscaler to add a Kubernetes node, or for a volume to be attached.
+   */
   private static final Duration START_GRACE = Duration.ofMinutes(5);
 
   /** Why a backup cannot run. */
   record Obstacle(BackupReason reason, String message) {}
 
-  /** Returns empty if the schedule has no backup, or its newest one has ended. */
+  /** Returns empty if the schedule has no backup, or its newest backup has ended. */
   static Optional<UnfinishedBackup> of(
       BackupResource.Schedule schedule, BackupObservation observed) {
     List<BackupPhase> unfinished = List.of(BackupPhase.PENDING, BackupPhase.RUNNING);

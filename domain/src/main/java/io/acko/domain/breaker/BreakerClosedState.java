@@ -45,7 +45,7 @@ public record BreakerClosedState(
   public CircuitBreakerDecision permit(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {
     // A next attempt beyond the longest backoff comes from a wrong clock, or from a setting that
-    // has since been shortened. The breaker does not wait for it.
+    // has since been shortened. The breaker does not wait until then.
     Instant latest = at.plus(config.backoff().cap());
     if (nextAttempt.filter(latest::isBefore).isPresent()) {
       return new CircuitBreakerDecision.Proceed(
@@ -58,7 +58,10 @@ public record BreakerClosedState(
         .orElseGet(() -> new CircuitBreakerDecision.Proceed(unchanged));
   }
 
-  /** Clears the backoff, so that it is neither requeued for nor reported. */
+  /**
+   * Clears the backoff, so that the operator neither schedules a reconcile for its end nor reports
+   * it.
+   */
   private BreakerClosedState withoutBackoff() {
     return new BreakerClosedState(failures, Optional.empty(), reportedReasons, message);
   }

@@ -18,7 +18,10 @@ public record BreakerHalfOpenState(BreakerOpenState opened) implements CircuitBr
     return opened.failures();
   }
 
-  /** Continues the trial, because a reconcile that ended in a conflict has not decided it. */
+  /**
+   * Allows the trial again. A reconcile that ends in a write conflict is neither a success nor a
+   * failure, so the breaker can still be half-open at the next reconcile.
+   */
   @Override
   public CircuitBreakerDecision permit(
       CircuitBreaker breaker, Instant at, CircuitBreakerConfig config) {

@@ -10,7 +10,7 @@ public enum BreakerOpenCause implements ApiEnum {
   PERMANENT_ERROR,
   CONSECUTIVE_FAILURES;
 
-  /** Returns the cause of a breaker whose last failure is this one. */
+  /** Returns why a breaker is open, given its last failure. */
   static BreakerOpenCause of(Failure failure) {
     return switch (failure.kind()) {
       case PERMANENT -> PERMANENT_ERROR;

@@ -48,8 +48,9 @@ public record BreakerOpenState(
   }
 
   /**
-   * Schedules the next trial by the kind of this failure, without an event. Only a permanent
-   * failure with a new reason counts as a new opening, because it needs another action of the user.
+   * Records a failed trial and schedules the next trial. The delay depends on the kind of the
+   * failure. Normally no event is reported. A permanent failure with a new reason is reported as a
+   * new opening, because the user must fix a different problem.
    */
   CircuitBreakerTransition trialFailed(
       CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
@@ -82,7 +83,7 @@ public record BreakerOpenState(
         : new CircuitBreakerDecision.Deny(CircuitBreakerTransition.to(breaker), nextTrial);
   }
 
-  /** Starts a trial, whether or not it is due. Only the first one is reported as an event. */
+  /** Starts a trial, whether or not it is due. Only the first trial is reported as an event. */
   public CircuitBreakerDecision trial(CircuitBreaker breaker) {
     CircuitBreaker halfOpen = breaker.withState(new BreakerHalfOpenState(this));
     return new CircuitBreakerDecision.Trial(

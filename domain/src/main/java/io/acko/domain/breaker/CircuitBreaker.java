@@ -102,9 +102,9 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
 
   /**
    * Schedules the reset of an open breaker if only the operator version has changed. An upgrade
-   * changes the input of all clusters at once, so each gets a delay derived from its input.
+   * changes the input of all clusters at once, so each cluster gets a delay derived from its input.
    *
-   * @param former the current input with the operator version that wrote the status
+   * @param former the current input, but computed with the operator version that wrote the status
    */
   public CircuitBreaker afterUpgrade(
       ReconcileInputHash former, ReconcileInputHash current, Instant at) {

@@ -6,9 +6,9 @@ import java.time.Duration;
 /**
  * The settings of a circuit breaker.
  *
- * @param threshold the number of consecutive transient failures that opens it; at least 1
- * @param backoff the delay between retries while it is closed. Its cap is also the interval of the
- *     trials after transient failures
+ * @param threshold the number of consecutive transient failures that opens the breaker; at least 1
+ * @param backoff the delay between retries while the breaker is closed. The cap of this backoff is
+ *     also the interval of the trials after transient failures
  * @param openDuration the delay before the first trial after a permanent failure
  * @param maxOpenDuration the longest delay between those trials; each failed trial doubles the
  *     delay
@@ -38,7 +38,7 @@ public record CircuitBreakerConfig(
 
   /**
    * Returns the delay before the next trial. The cause of transient failures can end at any time,
-   * so their delay does not grow.
+   * so after such failures the delay does not grow.
    *
    * @param seed the seed of the jitter
    */

@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * An annotation that resets the circuit breaker and forces a reconcile.
  *
- * <p>The operator removes it after handling it, so the same command works again.
+ * <p>The operator removes the annotation after handling it, so the user can force another retry
+ * with the same command.
  */
 @PublicApi
 public record ForceRetryAnnotation(String annotation, String value) {

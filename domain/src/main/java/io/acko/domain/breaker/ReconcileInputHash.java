@@ -8,7 +8,7 @@ import io.acko.domain.json.JsonDigest;
  * referenced template and the operator version.
  *
  * <p>It excludes the resourceVersion and everything that the operator writes. Otherwise the status
- * write that reports an open breaker would close it.
+ * write that reports an open breaker would close the breaker.
  */
 @PublicApi(only = "of")
 public record ReconcileInputHash(String text) {
@@ -21,7 +21,8 @@ public record ReconcileInputHash(String text) {
    *
    * @param uid the resource's {@code metadata.uid}
    * @param generation its {@code metadata.generation}, which rises with each change of the spec
-   * @param references any text that changes when the referenced template changes; empty without one
+   * @param references any text that changes when the referenced template changes; empty without a
+   *     template
    * @param version the version of the operator
    */
   public static ReconcileInputHash of(
@@ -32,7 +33,7 @@ public record ReconcileInputHash(String text) {
 
   /**
    * Returns a variant of this hash that marks a scheduled reset. After an operator upgrade, an open
-   * breaker stores it while it waits for its first attempt with the new version.
+   * breaker stores this variant while it waits for its first attempt with the new version.
    */
   public ReconcileInputHash scheduled() {
     return new ReconcileInputHash(JsonDigest.of(text + "\nscheduled"));

@@ -8,7 +8,8 @@ import java.util.Optional;
  * An error that the API server returned, with the fields of its {@code Status} object.
  *
  * @param code the HTTP status code
- * @param reason such as {@code Invalid}; empty if the answer has none, like a proxy's error page
+ * @param reason the reason, such as {@code Invalid}; empty if the answer gives no reason, for
+ *     example because it is a proxy's error page
  * @param retryAfter the {@code Retry-After} delay
  */
 public record ApiAnswer(

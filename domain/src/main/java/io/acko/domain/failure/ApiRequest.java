@@ -3,11 +3,12 @@ package io.acko.domain.failure;
 import io.acko.domain.json.JsonObject;
 
 /**
- * What was asked of the API server. {@link RejectionRules} needs it to decide whether the request
- * itself is at fault.
+ * A request that was sent to the API server. {@link RejectionRules} needs it to decide whether the
+ * request itself is at fault.
  *
  * @param kind the kind of the object, such as {@code StatefulSet}
- * @param body the fields that were sent; empty for a request that sends none, or a JSON Patch
+ * @param body the fields that were sent; empty for a JSON Patch, and for a request that sends no
+ *     fields
  */
 public record ApiRequest(Verb verb, String kind, JsonObject body) {
   /** A request that sends no fields of an object. */

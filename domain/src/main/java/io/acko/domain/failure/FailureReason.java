@@ -42,7 +42,10 @@ public enum FailureReason implements ApiEnum {
   BUCKET_NOT_FOUND("BucketNotFound", FailureKind.TRANSIENT),
   BACKUP_NOT_FOUND("BackupNotFound", FailureKind.TRANSIENT),
   BACKUP_DAMAGED("BackupDamaged", FailureKind.TRANSIENT),
-  /** A name in a manifest or from a server would change the meaning of a command or a path. */
+  /**
+   * A name from a backup or from a server is unsafe, because it would change the meaning of a
+   * command or a path.
+   */
   INVALID_NAME("InvalidName", FailureKind.PERMANENT),
   NAMESPACE_NOT_FOUND("NamespaceNotFound", FailureKind.TRANSIENT),
   /**
@@ -79,7 +82,7 @@ public enum FailureReason implements ApiEnum {
     return kind;
   }
 
-  /** Returns whether the failure is that of a pod, not of a request or of the validation. */
+  /** Returns whether a pod has failed, as opposed to a request or the validation. */
   public boolean concernsPod() {
     return switch (this) {
       case REJECTED_BY_AEROSPIKE,

@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * The result of reading an object that may not exist.
  *
- * <p>{@link NotFound} is a definite answer. {@link Unknown} is none: the object may exist, so a
+ * <p>{@link NotFound} is a definite answer. {@link Unknown} is not: the object may exist, so a
  * caller must not act as if it were absent.
  */
 @Provisional
@@ -27,7 +27,9 @@ public sealed interface ReadResult<T> {
     return value.<ReadResult<T>>map(Found::new).orElseGet(NotFound::new);
   }
 
-  /** Returns the object if it was found. An empty result does not mean that it is absent. */
+  /**
+   * Returns the object if it was found. An empty result does not mean that the object is absent.
+   */
   default Optional<T> found() {
     return this instanceof Found<T>(T value) ? Optional.of(value) : Optional.empty();
   }

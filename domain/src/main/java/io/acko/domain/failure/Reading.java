@@ -53,7 +53,10 @@ public sealed interface Reading<T> {
     return this instanceof Unknown<T>(String why) ? new Unknown<>(subject + " " + why) : this;
   }
 
-  /** Returns the value, or the reason if it is absent. */
+  /**
+   * Returns a known reading if the value is present, and otherwise an unknown reading with the
+   * given reason.
+   */
   static <T> Reading<T> of(Optional<T> value, String whyAbsent) {
     return value.isPresent() ? new Known<>(value.get()) : new Unknown<>(whyAbsent);
   }

@@ -13,19 +13,23 @@ import java.util.stream.Collectors;
  * <ol>
  *   <li>The start of the message names the part of the API server that rejected the request.
  *   <li>The answer only asks the operator to read the object again, or to wait.
- *   <li>The fields that the operator sent are invalid in themselves. Only this is permanent.
+ *   <li>The fields that the operator sent are invalid in themselves. Only this case is a permanent
+ *       failure.
  *   <li>The HTTP status code gives a general reason.
  * </ol>
  *
  * <p>The author of a webhook or an admission policy chooses the code, the causes and the end of the
  * message, but not its start. For that reason, the start of the message is examined first, and no
- * rule searches the rest of it.
+ * rule searches the rest of the message.
  */
 public final class RejectionRules {
   private static final int MAX_MESSAGE_LENGTH = 1024;
   private static final int MAX_CAUSES = 5;
 
-  /** The API server puts one of these before the words of the part that rejected the request. */
+  /**
+   * The prefixes that the API server puts before the message of the component that rejected the
+   * request.
+   */
   private static final Pattern INTRODUCTION =
       Pattern.compile("^(?:[\\w.]+(?: \"[^\"]*\")? is forbidden: |Internal error occurred: )");
 
@@ -51,15 +55,19 @@ public final class RejectionRules {
           wording(
               FailureReason.REQUEST_TOO_LARGE, "rpc error: .{0,50}trying to send message larger"));
 
-  /** The API server decodes a request before any admission plugin can change it. */
+  /**
+   * Matches the errors for a request that cannot be decoded. The request itself is then at fault,
+   * because the API server decodes a request before any admission plugin can change it.
+   */
   private static final Pattern UNDECODABLE =
       Pattern.compile(
           "failed to create typed patch object|failed to convert new object"
               + "|\\w+ in version \"\\w+\" cannot be handled as");
 
   /**
-   * The kinds whose validity follows from their own fields. That of a PVC also depends on its
-   * volume, and that of a custom resource on the installed version of its CRD.
+   * The kinds whose validity follows from their own fields. PVCs are not listed, because their
+   * validity also depends on their volume. Custom resources are not listed, because their validity
+   * depends on the installed CRD.
    */
   private static final Set<String> SELF_CONTAINED_KINDS =
       Set.of(
@@ -83,8 +91,9 @@ public final class RejectionRules {
   }
 
   /**
-   * Returns the reason that the start of a message proves; empty if it proves none. This also works
-   * for an error that a Kubernetes controller quotes in an event, where the code is not known.
+   * Returns the reason that the start of a message identifies; empty if the start is not
+   * recognized. This also works for an error that a Kubernetes controller quotes in an event, where
+   * the code is not known.
    */
   public static Optional<FailureReason> recognize(String message) {
     String words = INTRODUCTION.matcher(message).replaceFirst("");

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 /**
  * The id, severity and message templates of a validation rule.
  *
- * @param id in kebab case, never changed
+ * @param id the rule's name in kebab case, which never changes
  * @param path the fields that the rule checks, with {@code *} for an index or a name
  * @param message what is wrong, with {@code {}} for each argument
- * @param fix what to write instead; its placeholders take the arguments that follow those of the
- *     message
+ * @param fix what to write instead. The arguments fill the placeholders of the message first, and
+ *     then the placeholders of the fix
  */
 public record RuleDescriptor(
     String id, Severity severity, String path, String message, String fix) {
@@ -40,7 +40,10 @@ public record RuleDescriptor(
         .replaceAll(_ -> arguments.hasNext() ? Matcher.quoteReplacement(arguments.next()) : "");
   }
 
-  /** An argument can be a whole document, but the message must fit into a status. */
+  /**
+   * Shortens an argument to one line. An argument can be a whole document, but the message must fit
+   * into a status.
+   */
   private static String abbreviate(Object argument) {
     String line = String.valueOf(argument).replaceAll("\\p{Cntrl}", " ");
     return JsonPrinter.abbreviate(line, MAX_ARGUMENT_LENGTH);

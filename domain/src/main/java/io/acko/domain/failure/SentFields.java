@@ -43,13 +43,17 @@ record SentFields(JsonObject body) {
   private static final Pattern ALLOCATED =
       Pattern.compile("spec\\.(clusterIP|ipFamil|healthCheckNodePort|ports\\[\\d+\\]\\.nodePort)");
 
-  /** The administrator can allow such a value with an option of the API server. */
+  /**
+   * Matches the errors about a disabled feature, which the administrator can enable with an option
+   * of the API server.
+   */
   private static final Pattern DISABLED =
       Pattern.compile("(?i)disallowed by cluster policy|feature[- ]?gate");
 
   /**
-   * This error does not say which field differs. Validation already rejects the changes of the spec
-   * that would cause it, so a mutating webhook is the likelier cause.
+   * The error for a change to an immutable field of a StatefulSet. It does not name the field. A
+   * mutating webhook is the likely cause, because the operator's validation already rejects spec
+   * changes that would cause this error.
    */
   private static final String STATEFUL_SET_CHANGED = "Forbidden: updates to statefulset spec";
 
@@ -80,7 +84,10 @@ record SentFields(JsonObject body) {
     return hasValue(parent.get(), field, quoted.group(1)) && hasLimit(parent.get(), cause);
   }
 
-  /** For some errors, the API server names one field and quotes the value of the one beside it. */
+  /**
+   * Returns whether the operator sent the value that an error quotes. Sibling fields are searched
+   * too, because some errors name one field but quote the value of a sibling.
+   */
   private static boolean hasValue(JsonValue parent, Optional<JsonValue> field, String value) {
     List<String> quoted =
         SCALAR
@@ -150,7 +157,10 @@ record SentFields(JsonObject body) {
     return text.replaceAll("\\\\([\"\\\\])", "$1");
   }
 
-  /** The API server normalizes quantities: it quotes {@code 1000m} as {@code 1}. */
+  /**
+   * Compares a sent value with a quoted value. The API server normalizes quantities: it quotes
+   * {@code 1000m} as {@code 1}.
+   */
   private static boolean same(String sent, String quoted) {
     return sent.equals(quoted) || Quantity.same(sent, quoted);
   }

@@ -8,9 +8,9 @@ public enum Severity {
   /** Admission denies the change; a reconcile fails permanently. */
   ERROR,
   /**
-   * Like {@link #ERROR} for a new cluster and for an update that introduces it. A running cluster
-   * that already has it only gets a warning, because failing its reconcile would fix nothing and
-   * leave it unmanaged.
+   * Like {@link #ERROR} for a new cluster and for an update that introduces the problem. A running
+   * cluster that already has the problem gets only a warning, because a failed reconcile would fix
+   * nothing and leave the cluster unmanaged.
    */
   ERROR_UNLESS_RUNNING,
   /** The change is accepted with a warning. */

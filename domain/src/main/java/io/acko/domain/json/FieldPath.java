@@ -48,7 +48,10 @@ public record FieldPath(List<Step> steps) {
     return path.isEmpty() ? name : path + "." + name;
   }
 
-  /** Avoids a regular expression, because this runs for every field that a rule reads. */
+  /**
+   * Returns whether a key can be written without brackets. This method avoids a regular expression,
+   * because it runs for every field that a rule reads.
+   */
   private static boolean isPlain(String name) {
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
@@ -77,7 +80,10 @@ public record FieldPath(List<Step> steps) {
     return valuesAlong(document).size() - 1;
   }
 
-  /** Returns this path with each list index replaced by the item's name or id, if it has one. */
+  /**
+   * Returns this path with each list index replaced by the item's name or id. An item that has
+   * neither keeps its index.
+   */
   public String identity(JsonValue document) {
     List<JsonValue> valuesAlong = valuesAlong(document);
     StringBuilder text = new StringBuilder();

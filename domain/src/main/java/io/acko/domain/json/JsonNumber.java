@@ -6,8 +6,8 @@ import java.util.Optional;
 /** A JSON number. 1e6, 1000000 and 1000000.0 are equal. */
 public record JsonNumber(BigDecimal number) implements JsonValue {
   /**
-   * Exceeds the exponent of any double. Without a limit, printing 1e999999999 would exhaust the
-   * heap.
+   * The largest exponent that is written out as digits. It exceeds the exponent of any double.
+   * Without a limit, printing 1e999999999 would exhaust the heap.
    */
   private static final int MAX_PLAIN_SCALE = 400;
 

@@ -111,7 +111,7 @@ public final class JsonObject implements JsonValue {
     return own.get(name) instanceof JsonArray list ? list : JsonArray.EMPTY;
   }
 
-  /** Returns the objects in the array at a path of keys; none if there is no array. */
+  /** Returns the objects in the array at a path of keys; an empty stream if there is no array. */
   public Stream<JsonObject> objects(String... path) {
     return at(path).orElse(JsonArray.EMPTY).asList().maps().stream();
   }

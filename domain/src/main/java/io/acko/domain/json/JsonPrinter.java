@@ -54,7 +54,8 @@ public final class JsonPrinter {
   }
 
   /**
-   * Copies runs without escapes in one piece, because every hash computation passes through here.
+   * Appends a string in quotes. Text that needs no escaping is copied in one piece for speed,
+   * because every hash of a document uses this method.
    */
   private static void quote(StringBuilder out, String text) {
     out.append('"');

@@ -50,12 +50,12 @@ public final class Quantity {
             .isPresent();
   }
 
-  /** The API server rounds to nine decimal places, away from zero. */
+  /** Rounds as the API server does: to nine decimal places, away from zero. */
   private static BigDecimal rounded(BigDecimal number) {
     return number.setScale(9, RoundingMode.UP);
   }
 
-  /** Compares two quantities by value; a malformed one counts as 0. */
+  /** Compares two quantities by value; a malformed quantity counts as 0. */
   public static boolean isLarger(String size, String other) {
     return !size.equals(other)
         && parse(size).orElse(BigDecimal.ZERO).compareTo(parse(other).orElse(BigDecimal.ZERO)) > 0;

@@ -14,14 +14,17 @@ import java.util.stream.Stream;
  * when clients have used up all connections ({@code proto-fd-max}); see ADR 0095.
  *
  * <p>The default port is set in the pod template, and the init container adds it to the
- * configuration. It cannot be in the ConfigMap, because during an upgrade a server of version 8.0,
- * which has no admin port, may start from the same file.
+ * configuration. The port cannot be in the ConfigMap. During an upgrade, a server of version 8.0
+ * may start from the same ConfigMap, and that version has no admin port.
  */
 public final class AdminPort {
-  /** The variable that holds the number, for the init container and the probes. */
+  /** The variable that holds the port number, for the init container and the probes. */
   public static final String VARIABLE = "ACKO_ADMIN_PORT";
 
-  /** Not 3003, which firewalls may still admit as the former info port. */
+  /**
+   * The default admin port. Port 3003 is avoided, because it used to be the info port and may still
+   * be open in firewalls.
+   */
   private static final int DEFAULT = 3008;
 
   private AdminPort() {}

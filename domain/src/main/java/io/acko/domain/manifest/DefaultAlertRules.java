@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The default Prometheus alerts of a cluster, under the Go operator's names. Those on the
- * exporter's metrics also fire while the operator is stopped.
+ * The default Prometheus alerts of a cluster. They have the same names as in the Go operator. The
+ * alerts that use the exporter's metrics also fire while the operator is stopped.
  *
  * <p>The exporter (1.x) names its metrics {@code aerospike_<context>_<statistic>}, and each
  * statistic used here exists in server 8.1. The Go operator's usage alerts rely on statistics that

@@ -17,16 +17,17 @@ import java.util.Set;
  * capabilities, because the server's directories in the image belong to another user. Other users
  * get no capabilities. The user is set per container, so that it does not apply to sidecars.
  *
- * @param openShift whether admission assigns the user and group IDs, and rejects others
+ * @param openShift whether the pod runs on OpenShift, which assigns the user and group IDs and
+ *     rejects other IDs
  */
 public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
   /** The default user and group. Changing it would make existing data unreadable. */
   private static final JsonValue NON_ROOT_ID = JsonValue.of(65_532);
 
   /**
-   * Needed by root to access other users' files, switch users or bind privileged ports. Without
-   * KILL, the start script cannot pass SIGTERM to a server that has switched to {@code
-   * service.user}.
+   * The capabilities that root needs to access other users' files, switch users or bind privileged
+   * ports. Without KILL, the start script cannot pass SIGTERM to a server that has switched to
+   * {@code service.user}.
    */
   private static final List<String> ROOT_CAPABILITIES =
       List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "KILL", "NET_BIND_SERVICE", "SETGID", "SETUID");
@@ -110,7 +111,10 @@ public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
     return pod.runsAsNonRoot(own).orElse(profile == PodProfile.NON_ROOT);
   }
 
-  /** Defaults a field only as a whole, because merged values could contradict the user's. */
+  /**
+   * Sets the default of a field, unless the container or the pod sets that field. The default is
+   * never merged into the user's value, because the two could contradict each other.
+   */
   private static JsonObject orElse(
       JsonObject context, JsonObject podContext, String field, JsonValue defaultValue) {
     boolean isSet = context.get(field).or(() -> podContext.get(field)).isPresent();

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Builds the Prometheus exporter container. Its environment variables are those of the image's
+ * Builds the Prometheus exporter container. Its environment variables are defined by the image's
  * entry point (aerospike-prometheus-exporter 1.x, docker-entrypoint.sh and ape.toml.template).
  *
- * <p>It has no readiness probe, so that a failing exporter does not remove the server from its
- * Service. It gets no credentials, because a Community Edition server has no users.
+ * <p>The container has no readiness probe, so that a failing exporter does not remove the server
+ * from its Service. It gets no credentials, because a Community Edition server has no users.
  */
 final class ExporterSidecar {
 
@@ -36,7 +36,8 @@ final class ExporterSidecar {
    */
   static JsonObject of(ClusterSpec spec, int servicePort, DefaultSecurityContext security) {
     MonitoringSettings monitoring = spec.monitoring();
-    // Not /metrics, which waits for the server: under load, all exporters would restart at once.
+    // The probe only opens a connection. A request for /metrics would wait for the server, so under
+    // load all exporters would restart at once.
     JsonObject socket = JsonObject.build().put("port", monitoring.port()).build();
     JsonObject probe =
         ManifestFragments.probe(30, 5, 3)
@@ -76,10 +77,10 @@ final class ExporterSidecar {
   }
 
   /**
-   * Returns the exporter's resources. If the user sets none, the exporter gets a default for each
-   * request and limit that the server has. The pod then passes the same ResourceQuota and keeps its
-   * QoS class. A pod with the legacy profile gets no defaults, because it might no longer fit on
-   * its Kubernetes node.
+   * Returns the exporter's resources. If the user sets no resources, the exporter gets a default
+   * for each request and limit that the server has. The pod then passes the same ResourceQuota and
+   * keeps its QoS class. A pod with the legacy profile gets no defaults, because it might no longer
+   * fit on its Kubernetes node.
    */
   private static JsonObject resources(ClusterSpec spec, PodProfile profile) {
     if (!spec.monitoring().resources().isEmpty() || profile == PodProfile.LEGACY) {
@@ -96,7 +97,10 @@ final class ExporterSidecar {
     return resources.build();
   }
 
-  /** The operator's variables, then the user's, which replace those of the same name. */
+  /**
+   * Returns the operator's variables, followed by the user's variables. If both have the same name,
+   * only the user's variable is kept.
+   */
   private static JsonArray environment(MonitoringSettings monitoring, int servicePort) {
     Map<String, String> defaults = new TreeMap<>();
     defaults.put("AS_HOST", "127.0.0.1");

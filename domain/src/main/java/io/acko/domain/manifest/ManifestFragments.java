@@ -92,7 +92,10 @@ public final class ManifestFragments {
     return JsonObject.of("matchLabels", JsonObject.ofTexts(names.selector()));
   }
 
-  /** The user's labels and the operator's. The operator's win, because selectors depend on them. */
+  /**
+   * Merges the user's labels with the operator's labels. The operator's labels take precedence,
+   * because selectors depend on them.
+   */
   public static SortedMap<String, String> labels(
       Map<String, String> user, Map<String, String> operator) {
     SortedMap<String, String> labels = new TreeMap<>(user);
@@ -115,7 +118,10 @@ public final class ManifestFragments {
     return JsonArray.ofTexts(List.of(strings));
   }
 
-  /** A copy of an object with more items in one of its lists; unchanged if there are none. */
+  /**
+   * A copy of an object with more items in one of its lists; unchanged if there are no items to
+   * add.
+   */
   static JsonObject append(JsonObject object, String list, List<? extends JsonValue> more) {
     if (more.isEmpty()) {
       return object;

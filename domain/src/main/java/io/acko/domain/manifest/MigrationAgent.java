@@ -45,8 +45,8 @@ public final class MigrationAgent {
   public static final Duration DEPARTURE_TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * How long a pod keeps a hold after another pod has left, if its own time limit for holds is 0.
-   * The limit that the pod reads may be outdated.
+   * How long a pod keeps a hold after another pod has left, even though its own time limit for
+   * holds is 0. The hold does not end at once, because the pod may have read an outdated limit.
    */
   public static final Duration UNCONFIRMED_HOLD = Duration.ofSeconds(30);
 
@@ -56,7 +56,10 @@ public final class MigrationAgent {
   static final String DIRECTORY = ObjectNames.MIGRATION_HOLD_DIRECTORY;
   static final String FILE = "seconds";
 
-  /** The agent's state and the values to restore. Each start of the server removes it. */
+  /**
+   * The file with the agent's state and the settings to restore. Each start of the server removes
+   * the file.
+   */
   static final String STATE_FILE = PersistedKey.MIGRATION_AGENT_STATE.key();
 
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.

@@ -25,14 +25,20 @@ import java.util.stream.Stream;
 
 /**
  * Builds the NetworkPolicy or CiliumNetworkPolicy of a cluster. Only the cluster's own pods may
- * reach the fabric and heartbeat ports, and only the allowed clients the service port. Only the
- * operator and those pods may reach the admin port. The metrics port is open to all.
+ * reach the fabric and heartbeat ports. Only the allowed clients may reach the service port. Only
+ * the operator and the cluster's pods may reach the admin port. The metrics port is open to all.
  */
 public final class NetworkPolicyManifest {
-  /** Lets the CLI plan the same policy as the operator. */
+  /**
+   * The annotation that records the operator's Kubernetes namespace. It lets the CLI plan the same
+   * policy as the operator.
+   */
   private static final String OPERATOR_NAMESPACE = PersistedKey.OPERATOR_NAMESPACE.key();
 
-  /** Who may reach some ports: NetworkPolicy peers, or everyone if there are none. */
+  /**
+   * A set of ports, and the NetworkPolicy peers that may reach them. Without peers, the ports are
+   * open to all.
+   */
   private record Rule(SortedSet<Integer> ports, List<JsonObject> peers) {}
 
   private NetworkPolicyManifest() {}
@@ -131,7 +137,10 @@ public final class NetworkPolicyManifest {
     return rule.peers().isEmpty() ? ports : ports.with("from", JsonArray.of(rule.peers()));
   }
 
-  /** Cilium takes port numbers as strings, and one kind of peer in each rule. */
+  /**
+   * Converts a rule for Cilium, which takes port numbers as strings, and one kind of peer in each
+   * rule.
+   */
   private static Stream<JsonObject> cilium(Rule rule) {
     JsonObject ports =
         JsonObject.of(
@@ -148,7 +157,10 @@ public final class NetworkPolicyManifest {
                         : ports.with("fromEndpoints", JsonArray.of(ciliumSelector(peer))));
   }
 
-  /** Cilium gives each pod the labels of its namespace, with a prefix. */
+  /**
+   * Converts a NetworkPolicy peer into a Cilium selector. Cilium gives each pod the labels of its
+   * namespace, with a prefix.
+   */
   private static JsonObject ciliumSelector(JsonObject peer) {
     String prefix = "k8s:io.cilium.k8s.namespace.labels.";
     JsonObject namespaces = peer.map("namespaceSelector");

@@ -18,7 +18,7 @@ public final class PdbManifest {
 
   /**
    * The {@code maxUnavailable} that blocks all evictions. Kubernetes treats 0% like the number 0,
-   * but Gatekeeper's stock policy denies a PDB with the number (ADR 0027).
+   * but Gatekeeper's stock policy denies a PDB with the number 0 (ADR 0027).
    */
   private static final JsonValue NONE = JsonValue.of("0%");
 
@@ -26,7 +26,7 @@ public final class PdbManifest {
 
   private PdbManifest() {}
 
-  /** Returns whether the manifest is that of a PDB that allows no eviction. */
+  /** Returns whether the manifest describes a PDB that allows no eviction. */
   public static boolean blocksEvictions(Manifest manifest) {
     return manifest.ref().kind() == ObjectKind.POD_DISRUPTION_BUDGET
         && blocksEvictions(manifest.body())
@@ -44,12 +44,15 @@ public final class PdbManifest {
     return pdb.at("spec", MIN).isPresent();
   }
 
-  /** Returns a PDB that allows no eviction. It keeps the field that the existing PDB uses. */
+  /**
+   * Returns a PDB that allows no eviction. It uses {@code minAvailable} if the existing PDB does,
+   * and otherwise {@code maxUnavailable}.
+   */
   public static Manifest blocking(ClusterResource owner, Optional<JsonObject> existing) {
     return build(owner, closed(existing));
   }
 
-  /** Like {@link #blocking}, except for pods that are not ready. */
+  /** Like {@link #blocking}, but allows the eviction of pods that are not ready. */
   public static Manifest allowingOnlyUnreadyPods(
       ClusterResource owner, Optional<JsonObject> existing) {
     return build(owner, closed(existing).put(UNREADY_PODS, "AlwaysAllow"));

@@ -18,7 +18,8 @@ public final class PodMetadata {
   private static final List<String> SECTIONS = List.of("labels", "annotations");
 
   /**
-   * These describe the pod itself or are immutable, so they are not copied from a newer template.
+   * The keys that are not copied from a newer template, because they describe the pod itself or are
+   * immutable.
    */
   private static final Pattern RESERVED =
       Pattern.compile(

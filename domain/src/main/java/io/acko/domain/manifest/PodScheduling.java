@@ -10,9 +10,9 @@ import io.acko.domain.spec.Rack;
 import java.util.List;
 
 /**
- * Builds the affinity of a rack's pods: the user's, plus the rack's placement, the node block list
- * and {@code multiPodPerHost}. The Go operator lets some of these replace others; here they are
- * combined.
+ * Builds the affinity of a rack's pods. It combines the user's affinity with the rack's placement,
+ * the node block list and {@code multiPodPerHost}. The Go operator lets some of these settings
+ * replace others instead.
  */
 final class PodScheduling {
 
@@ -27,7 +27,8 @@ final class PodScheduling {
         rack.placement().entrySet().stream()
             .map(label -> requirement(label.getKey(), "In", label.getValue()))
             .toList();
-    // The hostname label can differ from the node name, and a field requirement takes one value.
+    // Match the node's name, because its hostname label can differ. Each node needs its own
+    // requirement, because a field requirement takes only one value.
     List<JsonObject> blocked =
         spec.blockedNodes().stream()
             .map(node -> requirement("metadata.name", "NotIn", node))
@@ -43,7 +44,10 @@ final class PodScheduling {
     return spec.pod().multiPodPerHost() ? affinity : withOnePodPerHost(affinity, names);
   }
 
-  /** Adds requirements to every required node selector term, because terms are alternatives. */
+  /**
+   * Adds requirements to every required node selector term, because a Kubernetes node has to match
+   * only one of the terms.
+   */
   private static JsonObject require(
       JsonObject affinity, String field, List<JsonObject> requirements) {
     if (requirements.isEmpty()) {

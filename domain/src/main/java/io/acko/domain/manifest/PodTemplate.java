@@ -138,7 +138,7 @@ public record PodTemplate(
 
   /**
    * Returns whether the pod may need a service account token. The operator's containers never call
-   * the Kubernetes API, but added or injected ones may.
+   * the Kubernetes API, but the user's containers or injected containers may.
    */
   private boolean mayUseToken() {
     PodSettings pod = spec.pod();
@@ -153,7 +153,8 @@ public record PodTemplate(
     List<JsonValue> containers = new ArrayList<>();
     containers.add(configContainer(layout));
     if (mark.isPresent()) {
-      // Both read their command from a pod annotation, so they need no access to the API server.
+      // Both containers read their command from a pod annotation, so they need no access to the API
+      // server.
       containers.add(
           volumeScript(ObjectNames.VOLUMES_CONTAINER, "prepare")
               .put(
@@ -172,7 +173,8 @@ public record PodTemplate(
     }
     spec.pod().initContainers().forEach(user -> containers.add(layout.attachToInit(user)));
     if (layout.refills()) {
-      // After the user's init containers, which may provide the devices or access to the files.
+      // Runs after the user's init containers, which may provide the devices or access to the
+      // files.
       containers.add(
           withServerImage(
                   ObjectNames.REFILL_CONTAINER, RefillScript.command(directories.conf(), refilled))
@@ -275,7 +277,7 @@ public record PodTemplate(
   private JsonObjectBuilder withServerImage(String name, String... command) {
     return container(name, spec.image())
         .put("command", strings(command))
-        // For failures that the scripts do not report themselves.
+        // The log explains failures that the scripts do not report themselves.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
         .putUnlessEmpty(
             "resources",

@@ -15,19 +15,20 @@ import java.util.regex.Pattern;
  * Adapts {@code aerospike.conf} to a preflight pod. A preflight pod is a short-lived pod that tests
  * a change before any database pod is restarted.
  *
- * <p>The test should use the real configuration, so only two kinds of setting are changed: those
- * with which the pod could reach the cluster or its data, and those that work only in a database
+ * <p>The test should use the real configuration, so only two kinds of setting are changed: settings
+ * with which the pod could reach the cluster or its data, and settings that work only in a database
  * pod.
  *
- * @param scratchMounts the server's mount paths of the volumes that are replaced by empty ones
- * @param hostNetwork whether the database pods use the host network, which the preflight pod does
- *     not
+ * @param scratchMounts where the server mounts the volumes that the preflight pod replaces with
+ *     empty volumes
+ * @param hostNetwork whether the database pods use the host network. The preflight pod never uses
+ *     the host network
  */
 record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
   /** The directory of the files that replace devices. */
   static final String SCRATCH_DIRECTORY = "/preflight";
 
-  /** The files are sparse, so this is only an upper limit. */
+  /** The size of each data file. The files are sparse, so this is only an upper limit. */
   private static final String FILE_SIZE = "256M";
 
   private static final Set<String> IDENTITY = Set.of("cluster-name", "node-id", "min-cluster-size");
@@ -65,7 +66,10 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
                 || DATABASE_POD_ONLY.matcher(String.join(" ", setting.values())).find());
   }
 
-  /** Replaces every device, because a privileged container can open the devices of its host. */
+  /**
+   * Replaces every device with a file, because a privileged container can open the devices of its
+   * host.
+   */
   private ConfBlock storage(ConfBlock engine) {
     List<ConfItem> items = new ArrayList<>();
     for (ConfItem item : engine.items()) {

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * the exporter has answered a scrape.
  *
  * <p>The pod's name contains a digest of its content. The digest omits the rack's placement, so
- * racks with the same containers share one preflight pod. The exception is a change of the
- * scheduling constraints, for which the placement counts too.
+ * racks with the same containers share one preflight pod. If a rack's scheduling constraints
+ * change, the digest includes the placement too.
  */
 public final class PreflightPodManifest {
   /** The kubelet stops the pod after this time, even if the operator is not running. */
@@ -47,8 +47,8 @@ public final class PreflightPodManifest {
       mount(SCRATCH_VOLUME, PreflightConf.SCRATCH_DIRECTORY);
 
   /**
-   * Fields that the preflight pod omits. With them, it could evict a database pod or take its
-   * place.
+   * Fields that the preflight pod omits. With these fields, the preflight pod could evict a
+   * database pod or take its place.
    */
   private static final List<String> OMITTED_POD_FIELDS =
       List.of("affinity", "topologySpreadConstraints", "priorityClassName", "hostNetwork");
@@ -116,8 +116,8 @@ public final class PreflightPodManifest {
   }
 
   /**
-   * Returns whether the problem may occur only because the preflight pod has no raw devices and
-   * sees no files of the host.
+   * Returns whether a problem may be caused by the preflight pod itself, which has no raw devices
+   * and sees no files of the host.
    */
   public static boolean lacksVolumes(ClusterResource owner, Rack rack, PodProblem problem) {
     List<Volume> volumes = owner.spec().storageOf(rack).volumes();
@@ -181,7 +181,8 @@ public final class PreflightPodManifest {
       pods.add(pod(size.applyTo(spec), affinity, annotations, keepsPlacement));
     }
     pods.removeIf(fullSize::equals);
-    // A full-size pod would make an autoscaler add a machine, so it is used only where it matters.
+    // A full-size pod would make an autoscaler add a machine, so it is tried first only if the
+    // placement or the resources change.
     pods.add(keepsPlacement && keepsResources(real) ? pods.size() : 0, fullSize);
     return new PreflightPods(fullSize, pods.stream().distinct().toList());
   }
@@ -265,8 +266,8 @@ public final class PreflightPodManifest {
   }
 
   /**
-   * Omits the user's privileged init containers. One that prepares the devices of its host would
-   * erase the data of a database pod there.
+   * Omits the user's privileged init containers. Such a container may prepare the devices of its
+   * host, which would erase the data of a database pod on that host.
    */
   private JsonArray initContainers(JsonObject real) {
     List<JsonObject> containers = new ArrayList<>();

@@ -18,12 +18,15 @@ public record PreflightPods(Manifest fullSize, List<Manifest> inOrder) {
     inOrder = List.copyOf(inOrder);
   }
 
-  /** Returns whether the scheduler and admission must judge the full-size pod. */
+  /**
+   * Returns whether the full-size pod is tried first, so that the scheduler and admission check the
+   * real resources.
+   */
   public boolean startsAtFullSize() {
     return inOrder.getFirst().equals(fullSize);
   }
 
-  /** Returns whether one of these pods has lower limits than a database pod. */
+  /** Returns whether the given variant has lower limits than a database pod. */
   public boolean hasLowerLimits(Manifest pod) {
     return !SchedulingConstraints.read(pod.body().map("spec"))
         .limits()

@@ -17,9 +17,9 @@ import java.util.Set;
  * short-lived pod that tests a change before any database pod is restarted.
  *
  * <p>With some wrong settings, the exporter starts normally and crashes only at the first scrape.
- * This container therefore scrapes it once the server listens. The container becomes ready after a
- * response, and exits after an HTTP server error. An HTTP probe is not used, because it could not
- * do this with a password or TLS, and would report no cause.
+ * This container therefore scrapes the exporter as soon as the server listens. The container
+ * becomes ready after a response, and exits after an HTTP server error. An HTTP probe is not used,
+ * because it could not handle an exporter with a password or TLS, and would report no cause.
  */
 final class PreflightScrape {
   private static final String SCRAPED_FILE = PreflightConf.SCRATCH_DIRECTORY + "/scraped";

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * data-size}, but uses that memory only as records arrive.
  *
  * @param requests the upper bound of each request
- * @param limits the upper bound of each limit. A container without a limit gets none
+ * @param limits the upper bound of each limit. A container that has no limit stays without a limit
  */
 record PreflightSize(Map<String, String> requests, Map<String, String> limits) {
 
@@ -27,7 +27,8 @@ record PreflightSize(Map<String, String> requests, Map<String, String> limits) {
   /**
    * The sizes in the order in which they are offered to the API server. Requests of zero fit on a
    * full Kubernetes node, but a LimitRange or a policy may demand more. The limits are lowered only
-   * if a quota or a LimitRange refuses the container's own, because a lower limit may be too low.
+   * if a quota or a LimitRange refuses the container's own limits, because the container may fail
+   * with lower limits.
    */
   static final List<PreflightSize> ALL =
       Stream.of(amounts(ZERO, ZERO), amounts("10m", "16Mi"), amounts("100m", "128Mi"), LOW_LIMITS)

@@ -99,7 +99,10 @@ public final class PvcManifest {
     return JsonObject.ofTexts(labels);
   }
 
-  /** Omits the volume state, which is changed only by a separate write with a precondition. */
+  /**
+   * Returns the annotations of a PVC. They omit the volume state, which is changed only by a
+   * separate write with a precondition.
+   */
   static JsonObject annotations(
       ClusterResource owner, CustomMetadata user, boolean cascadeDelete, PodProfile profile) {
     return user.annotations()

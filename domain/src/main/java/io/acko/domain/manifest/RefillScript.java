@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * The script of the init container that empties a pod's data files and devices for a refill (ADR
- * 0073). It is part of the pod template, so that a pod keeps it when the spec changes.
+ * 0073). It is part of the pod template, so that a pod keeps the script when the spec changes.
  *
  * <p>A refill is a restart in which the pod returns with empty storage and gets its records from
  * the other replicas.

@@ -20,12 +20,14 @@ import java.util.stream.Stream;
 /**
  * The parts of a pod spec that decide where the pod can run. Preferences are left out.
  *
- * @param nodeAffinity the required one, with {@code nodeSelectorTerms}; empty if there is none
- * @param podAffinity the required terms of the pod affinity
- * @param podAntiAffinity the required terms of the pod anti-affinity
+ * @param nodeAffinity the node affinity that must be met, with its {@code nodeSelectorTerms}; empty
+ *     if the pod requires no node affinity
+ * @param podAffinity the pod affinity rules that must be met
+ * @param podAntiAffinity the pod anti-affinity rules that must be met
  * @param spread the topology spread constraints that keep a pod from being scheduled
- * @param requests the amount of each resource that the whole pod takes, including {@code pods}
- * @param limits the limits of the whole pod, which only a ResourceQuota restricts
+ * @param requests the amount of each resource that the whole pod requests. The resource {@code
+ *     pods} is always 1
+ * @param limits the limits of the whole pod. They matter only for a ResourceQuota
  */
 public record SchedulingConstraints(
     JsonObject nodeSelector,
@@ -63,7 +65,10 @@ public record SchedulingConstraints(
     return read(new PodTemplate(names, spec, rack, Optional.empty(), security).build().map("spec"));
   }
 
-  /** Returns the constraints of a rack in the last applied spec, if that has the rack. */
+  /**
+   * Returns the constraints of a rack in the last applied spec; empty if no applied spec contains
+   * the rack.
+   */
   public static Optional<SchedulingConstraints> applied(
       ClusterResource owner, int rack, DefaultSecurityContext security) {
     return owner
@@ -71,7 +76,10 @@ public record SchedulingConstraints(
         .flatMap(spec -> spec.rack(rack).map(one -> of(owner.names(), spec, one, security)));
   }
 
-  /** Returns the node selector in the form of a node affinity; empty if there is none. */
+  /**
+   * Returns the node selector in the form of a node affinity; empty if the pod has no node
+   * selector.
+   */
   public JsonObject nodeSelectorAsAffinity() {
     if (nodeSelector.isEmpty()) {
       return JsonObject.EMPTY;
@@ -117,14 +125,19 @@ public record SchedulingConstraints(
     return requests.getOrDefault(resource, BigDecimal.ZERO);
   }
 
-  /** Returns what the pod uses of an entry of a ResourceQuota, such as {@code limits.cpu}. */
+  /**
+   * Returns how much the pod counts against an entry of a ResourceQuota, such as {@code
+   * limits.cpu}.
+   */
   public BigDecimal quotaUsage(String entry) {
     return entry.startsWith("limits.")
         ? limits.getOrDefault(entry.substring("limits.".length()), BigDecimal.ZERO)
         : request(entry.replaceFirst("^(requests\\.|count/)", ""));
   }
 
-  /** Returns whether no taint of a Node object keeps the pod away. */
+  /**
+   * Returns whether the pod tolerates every taint of a Node object that would prevent scheduling.
+   */
   public boolean tolerates(JsonObject node) {
     return node.objects("spec", "taints")
         .filter(taint -> !taint.has("effect", "PreferNoSchedule"))
@@ -146,8 +159,8 @@ public record SchedulingConstraints(
   }
 
   /**
-   * Returns the requests of the whole pod. A limit without a request is also the request. A
-   * RuntimeClass adds the overhead.
+   * Returns the requests of the whole pod. If a container has a limit but no request, the limit
+   * counts as its request. A RuntimeClass adds the overhead.
    */
   private static SortedMap<String, BigDecimal> requestsOf(JsonObject podSpec) {
     SortedMap<String, BigDecimal> requests =

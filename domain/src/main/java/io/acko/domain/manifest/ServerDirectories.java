@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Provides the directories that the server writes to, because the server creates none itself.
+ * Provides the directories that the server writes to, because the server does not create them
+ * itself.
  *
  * <p>If a directory is on one of the user's volumes, an init container creates it there. The other
  * directories are mounted from an emptyDir. For the system metadata, such as index definitions and
@@ -36,12 +37,16 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
    */
   private static final List<String> REPLACEABLE = List.of(HOME, "/var/log", "/var/run", "/run");
 
-  /** If a directory cannot be created, the server reports it. {@code $0} is the server's user. */
+  /**
+   * The script that creates the directories. It ignores failures, because the server reports a
+   * missing directory itself. {@code $0} is the server's user.
+   */
   private static final String SCRIPT =
       ShellScript.load(ServerDirectories.class, "create-directories.sh").render();
 
   /**
-   * Returns the command that creates directories on the user's volumes; empty if there are none.
+   * Returns the command that creates directories on the user's volumes; empty if no directory is
+   * needed there.
    */
   Optional<List<String>> command() {
     List<String> missing =
@@ -119,7 +124,7 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
 
   /**
    * Returns the directories of the data, log and PID files. A file that is itself a mounted volume
-   * needs none.
+   * needs no directory.
    */
   private Stream<String> parentsOfFiles() {
     return Stream.of(

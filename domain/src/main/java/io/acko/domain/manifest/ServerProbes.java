@@ -19,46 +19,63 @@ import java.util.stream.Stream;
  * its probes when the operator is upgraded.
  */
 public final class ServerProbes {
-  /** The file that records the first success of the readiness probe. Each start removes it. */
+  /**
+   * The file that records the first success of the readiness probe. Each start of the server
+   * removes the file.
+   */
   public static final String JOINED_FILE = PersistedKey.JOINED.key();
 
   private static final String SEEDS_FILE = "/configmap/" + PersistedKey.AEROSPIKE_CONF.key();
 
   /**
-   * A server is hung if a request waits while none of its threads runs, waits for a CPU (state R)
-   * or waits for a disk (D). Overload reaches all pods at once, and a restart does not cure it.
+   * The liveness check, which fails only if the server is hung. A server is hung if it does not
+   * answer a request although all its threads are idle. A thread is not idle while it runs, waits
+   * for a CPU (state R) or waits for a disk (state D). An overloaded server passes, because
+   * overload reaches all pods at once and a restart does not cure it.
    *
    * <p>The request is an empty security message, which a service thread answers itself. An info
    * request could wait in the info queue while clients are served. Closing the connection, as the
-   * server does at {@code proto-fd-max}, is an answer too. A probe that cannot find the server,
-   * start a process or open a socket knows nothing, and passes.
+   * server does at {@code proto-fd-max}, is an answer too. The probe also passes if it cannot find
+   * the server, start a process or open a socket, because the server's state is then unknown.
    */
   private static final String LIVENESS =
       ShellScript.load(ServerProbes.class, "probe-liveness.sh").render();
 
   /**
-   * The partition generation is -1 until the node has a partition map; {@code status} would answer
-   * "ok" two seconds earlier. {@code cluster-stable} fails between a cluster change and the
-   * rebalance, when {@code migrate_partitions_remaining} still reads 0.
+   * The startup and readiness checks.
    *
-   * <p>A node that is alone has nothing to migrate, so its cluster must also hold a majority of the
-   * servers that may be running. A server is known not to run if its port refuses connections, or
-   * if its name does not resolve while this pod's own name does. Opening a UDP socket only resolves
-   * the name. The seeds come from the ConfigMap, because the server's own copy misses later
-   * scaling. The pod's own name comes from the seeds too if it is among them, because a pod that
-   * was copied from another Kubernetes namespace has the name of the original in its arguments.
+   * <p>The script first reads the partition generation, which is -1 until the Aerospike node has a
+   * partition map. It does not use {@code status}, which answers "ok" two seconds too early. It
+   * then checks with {@code cluster-stable} that migrations have ended. It does not use {@code
+   * migrate_partitions_remaining}, which still reads 0 between a cluster change and the rebalance.
    *
-   * <p>The own name tests DNS only because it omits the cluster domain: the kubelet puts the fully
-   * qualified name into {@code /etc/hosts}. A lookup that times out counts as no record, because
-   * that of an absent pod ends at the upstream resolver, which may be unreachable.
+   * <p>A node that is alone has nothing to migrate, and would pass that check. The script therefore
+   * also requires that the node's cluster contains a majority of the servers that may be running.
+   * Another server counts as stopped in two cases:
+   *
+   * <ul>
+   *   <li>Its port refuses connections.
+   *   <li>Its name does not resolve, although this pod's own name does. The script resolves a name
+   *       by opening a UDP socket, which sends nothing to the server.
+   * </ul>
+   *
+   * <p>The script takes the servers from the seeds in the ConfigMap, because the server's own copy
+   * of the configuration is not updated after scaling. If this pod is among the seeds, its own name
+   * is taken from there too. The name in the probe's arguments can be wrong: in a pod that was
+   * copied from another Kubernetes namespace, it is the name of the original pod.
+   *
+   * <p>The pod's own name must omit the cluster domain, or its lookup would not test DNS. The
+   * kubelet puts the fully qualified name into {@code /etc/hosts}. A lookup that times out counts
+   * as a name that does not resolve. The reason is that a lookup for an absent pod goes to the
+   * upstream resolver, which may be unreachable.
    */
   private static final String CHECKS =
       ShellScript.load(ServerProbes.class, "probe-readiness.sh")
           .render(Map.of("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE));
 
   /**
-   * The variable that holds the script. The kubelet would print a script in the command on each
-   * timeout.
+   * The variable that holds the script. If the script were in the probe's command, the kubelet
+   * would print the whole script on each timeout.
    */
   public static final String VARIABLE = "ACKO_PROBE";
 
@@ -73,14 +90,14 @@ public final class ServerProbes {
    */
   private static final int LIVENESS_TIMEOUT_SECONDS = 40;
 
-  /** How long the startup probe waits for a server that responds to become ready. */
+  /** How long the startup probe waits for readiness if the server already responds. */
   private static final Duration MAX_JOIN_WAIT = Duration.ofMinutes(5);
 
   private ServerProbes() {}
 
   /**
    * Returns the startup probe. By default it has no time limit, because loading the data can take
-   * hours, and a restart would only begin again.
+   * hours, and a restart would only begin the loading again.
    *
    * <p>It is the only probe that runs frequently, so it also waits a while for the server to become
    * ready. That wait always ends before the kubelet would kill the container.
@@ -100,7 +117,9 @@ public final class ServerProbes {
         String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2)));
   }
 
-  /** Fails if the server has been hung for more than two minutes. */
+  /**
+   * Returns the liveness probe, which fails if the server has been hung for more than two minutes.
+   */
   public static JsonObject liveness(int port, Probes tuning) {
     return run(
         "liveness",
@@ -109,9 +128,9 @@ public final class ServerProbes {
   }
 
   /**
-   * Succeeds once the server has joined its cluster and its first migration has ended. From then
-   * on, it requires only a partition map. Each run costs the container runtime about 0.1 CPU
-   * seconds.
+   * Returns the readiness probe. It succeeds once the server has joined its cluster and its first
+   * migration has ended. From then on, it requires only a partition map. Each run costs the
+   * container runtime about 0.1 CPU seconds.
    */
   public static JsonObject readiness(ObjectNames names, int port, Probes tuning) {
     // The default is a long period with a failure threshold of 1. If the user tunes the probe,

@@ -11,10 +11,13 @@ import java.util.Optional;
 
 /**
  * Computes the resources of the containers that run the server image. It takes the user's values,
- * and can add default CPU and memory requests where the user has set none.
+ * and can add default CPU and memory requests where the user has set no value.
  */
 final class ServerResources {
-  /** Keeps the server responsive beside a busy pod, and lets three pods fit on a small machine. */
+  /**
+   * The default CPU request. It keeps the server responsive beside a busy pod, and lets three pods
+   * fit on a small machine.
+   */
   private static final String CPU = "200m";
 
   private ServerResources() {}

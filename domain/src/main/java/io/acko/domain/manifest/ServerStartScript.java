@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * The command of the server container. It raises the limit of open files, runs the server and the
- * {@link MigrationAgent}, and reports why the server failed in the termination message, which
- * {@link PodProblem} parses.
+ * {@link MigrationAgent}, and writes the cause of a server failure to the termination message.
+ * {@link PodProblem} parses that message.
  */
 final class ServerStartScript {
 

@@ -22,7 +22,10 @@ import java.util.SortedMap;
 /** Builds the Services through which Aerospike nodes and clients reach the pods. */
 public final class ServiceManifests {
 
-  /** The server listens only on IPv4, which is not the default of every dual-stack cluster. */
+  /**
+   * The Services request IPv4, because the server listens only on IPv4. A dual-stack Kubernetes
+   * cluster may default to IPv6.
+   */
   private static final JsonArray IPV4 = ManifestFragments.strings("IPv4");
 
   private ServiceManifests() {}
@@ -47,7 +50,10 @@ public final class ServiceManifests {
             .put("ports", JsonArray.of(ports)));
   }
 
-  /** The Service of one pod. A node serves clients before its pod is ready. */
+  /**
+   * The Service of one pod. It also selects an unready pod, because an Aerospike node serves
+   * clients before its pod is ready.
+   */
   public static Manifest forPod(
       ClusterResource owner, NetworkSettings.PodService service, String pod, int port) {
     CustomMetadata user = service.metadata();
@@ -67,9 +73,9 @@ public final class ServiceManifests {
 
   /**
    * The LoadBalancer Service for external clients. It is only a seed: clients then connect to the
-   * addresses that the nodes advertise, so those must be reachable too.
+   * addresses that the nodes advertise, so those addresses must be reachable too.
    *
-   * @param includeUnready whether it also selects pods that are not ready
+   * @param includeUnready whether the Service also selects pods that are not ready
    */
   public static Manifest seed(
       ClusterResource owner, NetworkSettings.SeedLoadBalancer service, boolean includeUnready) {
@@ -90,7 +96,7 @@ public final class ServiceManifests {
             .putUnlessEmpty("loadBalancerSourceRanges", JsonArray.ofTexts(service.sourceRanges())));
   }
 
-  /** Only the client port is exposed: the others would let any host join the cluster. */
+  /** Only the client port is exposed: the other ports would let any host join the cluster. */
   private static JsonArray clientPort(int port, int targetPort) {
     return JsonArray.of(servicePort(ServerPort.SERVICE.text(), port, targetPort));
   }

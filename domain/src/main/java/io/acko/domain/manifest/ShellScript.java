@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
  * placeholder, such as {@code __TIMEOUT_SECONDS__}.
  */
 public final class ShellScript {
-  /** A valid name in the shell, so that editors can parse the file. */
+  /**
+   * Matches a placeholder. A placeholder is also a valid name in the shell, so that editors can
+   * parse the file.
+   */
   private static final Pattern PLACEHOLDER = Pattern.compile("__([A-Z0-9]+(?:_[A-Z0-9]+)*)__");
 
   /** Defines the bash function {@code info}, with which every script sends its info commands. */
@@ -54,7 +57,8 @@ public final class ShellScript {
    * Returns the text with each placeholder replaced. The values are not quoted, so they must never
    * come from a user.
    *
-   * @param values exactly one for each placeholder, by its name without the outer underscores
+   * @param values exactly one value for each placeholder. The key is the placeholder's name without
+   *     the outer underscores
    */
   public String render(Map<String, ?> values) {
     Set<String> placeholders =

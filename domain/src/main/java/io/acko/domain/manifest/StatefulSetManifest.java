@@ -60,9 +60,9 @@ public final class StatefulSetManifest {
   /**
    * The {@code volumeClaimTemplates} of a rack.
    *
-   * <p>They are immutable, so those of an existing StatefulSet keep their labels, their annotations
-   * and their size, and each PVC is updated instead. Recreating the StatefulSet would leave its
-   * pods without a controller for a moment.
+   * <p>The templates are immutable. In an existing StatefulSet, they therefore keep their labels,
+   * annotations and size, and the operator updates each PVC instead. Recreating the StatefulSet
+   * would leave its pods without a controller for a moment.
    */
   public static JsonArray claimTemplates(
       ClusterResource owner, Rack rack, Optional<ObservedObject> existing, PodProfile profile) {
@@ -115,7 +115,8 @@ public final class StatefulSetManifest {
             .put("resources", PvcManifest.resources(size))
             .build();
     return JsonObject.build()
-        // Without these two, server-side apply would see a difference from the stored object.
+        // Without these two fields, server-side apply would see a difference from the stored
+        // object.
         .put("apiVersion", "v1")
         .put("kind", "PersistentVolumeClaim")
         .put("metadata", metadata)

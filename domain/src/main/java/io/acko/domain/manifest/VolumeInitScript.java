@@ -8,8 +8,9 @@ import java.util.Map;
 final class VolumeInitScript {
 
   /**
-   * Polls the command file and erases nothing until it contains a known command. Without any
-   * command, it lets a listed pod start on volumes that were used before (ADR 0069).
+   * The script polls the command file, and erases nothing until that file contains a known command.
+   * If no command arrives, a pod that the ConfigMap lists as initialized may still start on volumes
+   * that were used before (ADR 0069).
    *
    * <p>A pod erases its volumes at most once. Completion is recorded in an emptyDir, because the
    * kubelet may rerun the init containers with a stale command.

@@ -109,7 +109,10 @@ record VolumeLayout(
     return JsonArray.of(mounts);
   }
 
-  /** The init container for a refill sees the data files at the same paths as the server. */
+  /**
+   * The mounts of the init container for a refill. That container sees the data files at the same
+   * paths as the server.
+   */
   JsonArray refillMounts() {
     List<JsonValue> mounts = dataMounts();
     mounts.add(CONFIG_MOUNT);
@@ -154,13 +157,19 @@ record VolumeLayout(
         .filter(name -> mark.filter(one -> one.volumes().contains(name)).isPresent());
   }
 
-  /** A sidecar of the user with the volumes that name it. */
+  /**
+   * Adds to a user's sidecar the mounts and devices that the storage settings define for that
+   * sidecar.
+   */
   JsonObject attachToSidecar(JsonObject container) {
     String name = container.text("name").orElse("");
     return attach(container, volume -> find(volume.sidecars(), name));
   }
 
-  /** An init container of the user with the volumes that name it. */
+  /**
+   * Adds to a user's init container the mounts and devices that the storage settings define for
+   * that container.
+   */
   JsonObject attachToInit(JsonObject container) {
     return attach(container, ofInitContainer(container.text("name").orElse("")));
   }

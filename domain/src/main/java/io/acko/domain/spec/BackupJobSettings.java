@@ -17,11 +17,11 @@ import java.util.SortedMap;
  *
  * @param deadline {@code activeDeadlineSeconds}: how long one attempt may take
  * @param parallel the number of parallel scans or writers
- * @param recordsPerSecond the rate limit; absent for none
- * @param bandwidthMiBPerSecond the rate limit; absent for none
+ * @param recordsPerSecond the rate limit; absent for no limit
+ * @param bandwidthMiBPerSecond the bandwidth limit; absent for no limit
  * @param serviceAccountName the service account, for workload identity
  * @param metadata labels and annotations of the pod
- * @param resources the resources of each container; they run one after the other
+ * @param resources the resources of each container; the containers run one after the other
  * @param securityContext the pod's security context; its fields replace the defaults
  * @param env further variables of the containers that access the store
  * @param document the settings as they were written
@@ -75,8 +75,9 @@ public record BackupJobSettings(
 
   /**
    * Returns these settings with defaults from the database pods. The Job then runs where those pods
-   * can run, and stays outside a service mesh if they do. It also gets a limit for each resource
-   * for which the server has one, because a quota on limits admits only pods that set them.
+   * can run, and stays outside a service mesh if those pods do. If the server has a CPU or memory
+   * limit, the Job also gets a limit for that resource. Without limits, a ResourceQuota on limits
+   * would reject the Job's pod.
    *
    * @param labels the labels that the Job's pod can inherit without being selected as a database
    *     pod

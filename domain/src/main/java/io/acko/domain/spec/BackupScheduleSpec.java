@@ -28,7 +28,7 @@ public record BackupScheduleSpec(
   /** Annotation of a schedule: the ID of a backup whose data a person has confirmed. */
   public static final String CONFIRM = PersistedKey.CONFIRM_BACKUP.key();
 
-  /** The tolerated drop in records if no schedule sets a valid one. */
+  /** The tolerated drop in the number of records, in percent, if no schedule sets a valid value. */
   public static final int DEFAULT_MAX_RECORD_DROP_PERCENT = 33;
 
   /**

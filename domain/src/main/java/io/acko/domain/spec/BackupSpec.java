@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The spec of an AerospikeBackup.
  *
- * @param destination empty if it is invalid
+ * @param destination where the backup is stored; empty if the spec has no valid destination
  * @param document the spec as the user wrote it
  */
 @Provisional

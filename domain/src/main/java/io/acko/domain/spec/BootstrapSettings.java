@@ -8,7 +8,7 @@ import java.util.Optional;
  * {@code spec.bootstrap}: where a new cluster gets its data from.
  *
  * @param restoreFrom a {@link BackupDestination}, as the user wrote it
- * @param backupId the backup to restore; empty for the last good one, if there is one
+ * @param backupId the backup to restore; empty for the last good backup, if any
  * @param job the {@link BackupJobSettings}, as the user wrote them
  */
 public record BootstrapSettings(
@@ -47,7 +47,10 @@ public record BootstrapSettings(
         .build();
   }
 
-  /** Returns whether a restore selects the same records. */
+  /**
+   * Returns whether a restore selects the same source, backup, namespaces and sets as these
+   * settings.
+   */
   public boolean hasSourceOf(RestoreSpec restore) {
     return restore.source().equals(BackupDestination.read(restoreFrom))
         && restore.backupId().map(BackupId::text).equals(backupId)

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 /**
  * {@code spec.circuitBreaker}, which overrides the operator's settings. Invalid values are ignored.
  *
- * <p>A delay below its minimum is raised to it. All clusters share the operator and its requests to
- * the API server, so a cluster that retries without a pause would delay the others.
+ * <p>A delay below its minimum is raised to the minimum. All clusters share the operator and its
+ * requests to the API server, so a cluster that retries without a pause would delay the other
+ * clusters.
  */
 public record CircuitBreakerOverrides(
     Optional<Integer> threshold,

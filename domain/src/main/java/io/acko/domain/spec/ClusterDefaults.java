@@ -6,9 +6,10 @@ import io.acko.domain.api.PersistedKey;
  * The defaults that a cluster got when it was created. A new default applies only to later
  * clusters, so that upgrading the operator changes nothing that runs (ADR 0089).
  *
- * @param clusterName the Aerospike {@code cluster-name} if the spec sets none (ADR 0072)
- * @param version 0 for the defaults of ACKO, 1 for those of this operator. A higher version comes
- *     from a later release, and includes the defaults of version 1.
+ * @param clusterName the Aerospike {@code cluster-name} to use if the spec does not set that
+ *     parameter (ADR 0072)
+ * @param version 0 for the defaults of the Go operator, 1 for the defaults of this operator. A
+ *     higher version comes from a later release, and includes the defaults of version 1.
  */
 public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
@@ -47,12 +48,12 @@ public record ClusterDefaults(String clusterName, int version) {
     return version >= FIRST;
   }
 
-  /** Returns whether the servers get an admin port if the spec configures none. */
+  /** Returns whether the servers get an admin port by default. */
   public boolean opensAdminPort() {
     return version >= FIRST;
   }
 
-  /** Returns the exporter image if the spec sets none. */
+  /** Returns the default exporter image. */
   public String exporterImage() {
     return version >= FIRST ? MonitoringSettings.IMAGE : MonitoringSettings.ACKO_IMAGE;
   }

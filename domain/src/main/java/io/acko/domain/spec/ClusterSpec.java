@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * <p>Parsing never fails. A malformed value is read as absent or as its default, and the validation
  * rules report it. Fields that are accepted for compatibility and have no effect are not parsed.
  *
- * @param size the number of pods over all racks; 0 if a template has yet to supply it
+ * @param size the number of pods over all racks; 0 if the size is not set, for example before the
+ *     template is merged
  * @param aerospikeConfig the server configuration, which is free-form
  * @param rollingUpdateBatchSize the top-level field; see {@link #restartBatch()}
  * @param maxUnavailable a number or a percentage, passed through to the PDB
@@ -135,13 +136,16 @@ public record ClusterSpec(
     return racks().stream().filter(rack -> rack.id() == id).findFirst();
   }
 
-  /** Whether the user has an anti-affinity, even an empty one, or spread constraints for a rack. */
+  /**
+   * Whether the user has set a pod anti-affinity or topology spread constraints for a rack. An
+   * empty anti-affinity counts too.
+   */
   public boolean spreadsPods(Rack rack) {
     return rack.podOverrides().affinity().orElse(pod.affinity()).get("podAntiAffinity").isPresent()
         || !pod.topologySpreadConstraints().isEmpty();
   }
 
-  /** The storage of a rack: its own, else that of the cluster. */
+  /** Returns the rack's own storage if it is set, and otherwise the cluster's storage. */
   public Storage storageOf(Rack rack) {
     return rack.storage().orElse(storage);
   }
@@ -171,14 +175,14 @@ public record ClusterSpec(
   }
 
   /**
-   * Returns the rack of this spec that has the same ID as the given rack. If there is none, it
-   * returns the given rack.
+   * Returns the rack of this spec that has the same ID as the given rack. If this spec has no such
+   * rack, returns the given rack.
    */
   public Rack rackOr(Rack other) {
     return rack(other.id()).orElse(other);
   }
 
-  /** Returns the desired number of pods of a rack; 0 if the spec does not list it. */
+  /** Returns the desired number of pods of a rack; 0 if the spec does not list the rack. */
   public int sizeOf(int rackId) {
     return rack(rackId).map(rack -> rackSizes().get(racks().indexOf(rack))).orElse(0);
   }

@@ -24,8 +24,9 @@ public record CustomMetadata(SortedMap<String, String> labels, JsonObject annota
           "consul.hashicorp.com/connect-inject", Set.of("false"));
 
   /**
-   * The keys that are known to add a container, a volume or a network to a pod, to name one of its
-   * containers or volumes, or to have it scraped. With an injected sidecar, a Job never ends.
+   * Matches the label and annotation keys that make other tools act on a pod. Such a key adds a
+   * container, volume or network, refers to a container or volume, or has the pod scraped. A Job
+   * must not inherit these keys, because a Job with an injected sidecar never ends.
    */
   private static final Pattern ACTS_ON_POD =
       Pattern.compile(

@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 /**
  * Merges a template into the spec of a cluster.
  *
- * <p>The cluster's own values take precedence over {@code overrides}, and those over the template.
- * Defaults are applied last, so they override none of them.
+ * <p>The cluster's own values take precedence over {@code overrides}, and {@code overrides} takes
+ * precedence over the template. Defaults are applied last, so they fill only the fields that are
+ * still unset.
  */
 public final class EffectiveSpec {
   private static final List<String> REPLACED_FIELDS =
@@ -29,7 +30,7 @@ public final class EffectiveSpec {
   /**
    * Returns the effective spec. It accepts any two documents.
    *
-   * @param template the spec of the template; empty if there is none
+   * @param template the spec of the template; empty if the cluster has no template
    */
   public static JsonObject of(JsonObject spec, JsonObject template, ObjectNames names) {
     JsonObject base = withOverrides(template, spec.map("overrides"));

@@ -29,7 +29,10 @@ public record LifecycleSettings(
     List<String> cacheNamespaces,
     MigrationSettings migrations) {
 
-  /** Parses the section of a spec, merged or not: a template cannot set it. */
+  /**
+   * Parses the {@code lifecycle} section of a spec. The result is the same before and after the
+   * template merge, because a template cannot set this section.
+   */
   public static LifecycleSettings in(JsonObject spec) {
     JsonObject lifecycle = spec.map("lifecycle");
     return new LifecycleSettings(

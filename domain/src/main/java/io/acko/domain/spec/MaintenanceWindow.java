@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * A weekly period, in UTC, during which ready pods may be disrupted.
  *
- * @param days the days on which it starts
+ * @param days the days on which the window opens
  * @param start the start time
  * @param length the duration, which may extend into the following days
  */

@@ -26,13 +26,15 @@ public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
   /** {@code spec.lifecycle.migrationSpeed}. */
   public enum Speed implements ApiEnum {
     /**
-     * Speeds up migrations if the data is in memory, or if there is too little of it to overload a
+     * Speeds up migrations if the data is in memory, or if there is too little data to overload a
      * disk.
      */
     AUTO,
-    /** Faster for all storage, at a higher latency for clients. */
+    /**
+     * Speeds up migrations for every kind of storage, at the cost of a higher latency for clients.
+     */
     FAST,
-    /** As the servers are configured. */
+    /** Keeps the migration speed that the servers are configured with. */
     UNCHANGED
   }
 

@@ -25,8 +25,8 @@ public record MonitoringSettings(
     PrometheusRule prometheusRule) {
 
   /**
-   * The default exporter image of a new cluster. Another tag would restart pods, unless it comes
-   * with a new version of the {@link ClusterDefaults}.
+   * The default exporter image of a new cluster. Changing this tag would restart existing pods,
+   * unless the change comes with a new version of the {@link ClusterDefaults}.
    */
   public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.34.0";
 

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param egressBandwidth {@code bandwidthConfig.egress}, a Kubernetes quantity
  * @param policyKind from {@code networkPolicyConfig}; absent unless it is enabled
  * @param allowedClients NetworkPolicy peers, from {@code networkPolicyConfig}
- * @param podService present, even if empty, when each pod gets a Service of its own
+ * @param podService present if each pod gets its own Service. An empty {@code podService} section
+ *     is enough for that
  * @param seedLoadBalancer {@code seedsFinderServices.loadBalancer}
  */
 public record NetworkSettings(
@@ -117,7 +118,10 @@ public record NetworkSettings(
     return Optional.of(cilium ? ObjectKind.CILIUM_NETWORK_POLICY : ObjectKind.NETWORK_POLICY);
   }
 
-  /** Returns the address ranges that external access needs, unless the user has listed some. */
+  /**
+   * Returns the address ranges that the network policy must admit for external clients. The result
+   * is empty if the user has listed address ranges in {@code allowedClients}.
+   */
   public List<String> externalClients() {
     boolean listed =
         allowedClients.orElse(JsonArray.EMPTY).maps().stream()
@@ -125,7 +129,8 @@ public record NetworkSettings(
     boolean external =
         seedLoadBalancer.isPresent()
             || podService.filter(one -> one.type() != ServiceType.CLUSTER_IP).isPresent();
-    // Most Services replace the client's address with that of a Kubernetes node.
+    // Admit every address, because most Services replace the client's address with the address of a
+    // Kubernetes node.
     return external && !listed ? List.of("0.0.0.0/0") : List.of();
   }
 }

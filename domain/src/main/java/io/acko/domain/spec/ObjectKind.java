@@ -82,7 +82,7 @@ public enum ObjectKind {
     return plural;
   }
 
-  /** Returns whether this is a kind with an informer whose CRD may not be installed. */
+  /** Returns whether this kind has an informer, but its CRD might not be installed. */
   public boolean mayBeUninstalled() {
     return this == CILIUM_NETWORK_POLICY || BackupKind.of(kind).isPresent();
   }

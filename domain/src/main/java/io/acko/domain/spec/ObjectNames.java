@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * The names, labels and annotations of a cluster's objects. They must not change, because existing
  * pods and PVCs have them.
  *
- * @param defaults what applies where the spec sets nothing
+ * @param defaults the cluster's defaults for settings that the spec omits
  */
 public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
 
@@ -35,9 +35,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** The label with which Kubernetes identifies a pod of a StatefulSet. */
   public static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
-  /**
-   * StatefulSet and PVC annotation: whether the server runs as root unless the spec sets a user.
-   */
+  /** StatefulSet and PVC annotation: whether the server runs as root by default. */
   public static final String POD_PROFILE = PersistedKey.POD_PROFILE.key();
 
   /** PVC annotation: whether its pod was removed from the cluster, so that its data is outdated. */
@@ -61,12 +59,15 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String DYNAMIC_CONFIG_RUN_ID = PersistedKey.DYNAMIC_CONFIG_RUN_ID.key();
 
   /**
-   * The annotation that is written to bump the resourceVersion of a cancelled disruption's target
-   * (ADR 0047).
+   * An annotation that the operator writes only to change an object's resourceVersion. The API
+   * server then rejects a delayed request of a cancelled disruption (ADR 0047).
    */
   public static final String FENCED_VERSION = PersistedKey.FENCED_VERSION.key();
 
-  /** StatefulSet annotation: the UID and generation on which the manifest was applied again. */
+  /**
+   * StatefulSet annotation: the UID and generation that the StatefulSet had when the operator
+   * applied its manifest again.
+   */
   public static final String REAPPLIED_GENERATION = PersistedKey.REAPPLIED_GENERATION.key();
 
   /** Pod annotation: the access addresses that the operator passes to the init container. */
@@ -81,8 +82,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String BLOCKED_NODES = PersistedKey.BLOCKED_NODES.key();
 
   /**
-   * Pod annotation: the digest of the pod template without the other two hashes. It shows whether a
-   * dynamically reconfigured pod has the current template, and never causes a restart.
+   * Pod annotation: the digest of the pod template without {@link #CONFIG_HASH} and {@link
+   * #POD_SPEC_HASH}. It shows whether a dynamically reconfigured pod has the current template, and
+   * never causes a restart.
    */
   public static final String TEMPLATE_HASH = PersistedKey.TEMPLATE_HASH.key();
 
@@ -112,7 +114,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String GATE_CLOSED = "closed";
   public static final String SERVER_CONTAINER = "aerospike-server";
 
-  /** The name of the server container's admin port. A sidecar may have one named "admin". */
+  /**
+   * The name of the server container's admin port. It is not "admin", because a sidecar may have a
+   * port with that name.
+   */
   public static final String ADMIN_PORT = "aerospike-admin";
 
   public static final String INIT_CONTAINER = "aerospike-init";
@@ -129,7 +134,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** The init container that empties the storage for a refill, and the volume with its command. */
   public static final String REFILL_CONTAINER = "aerospike-refill";
 
-  /** Pod annotation: whether that init container may empty the storage. */
+  /** Pod annotation: whether {@link #REFILL_CONTAINER} may empty the storage. */
   public static final String REFILL_COMMAND = PersistedKey.REFILL_COMMAND.key();
 
   /**
@@ -138,10 +143,13 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
    */
   public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD.key();
 
-  /** The volume with that annotation. Only pods with the migration agent have it. */
+  /**
+   * The volume that exposes {@link #MIGRATION_HOLD}. Only pods with the migration agent have this
+   * volume.
+   */
   public static final String MIGRATION_HOLD_VOLUME = "aerospike-migrations";
 
-  /** Where the server container mounts that volume. */
+  /** Where the server container mounts {@link #MIGRATION_HOLD_VOLUME}. */
   public static final String MIGRATION_HOLD_DIRECTORY = "/migration-hold";
 
   /** The init container that creates the server's directories on its volumes. */
@@ -349,8 +357,8 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   }
 
   /**
-   * Returns the labels of a preflight pod. The informers select them, but {@link #selector} does
-   * not.
+   * Returns the labels of a preflight pod. The operator's informers select a pod with these labels,
+   * but {@link #selector} does not.
    */
   public SortedMap<String, String> preflightLabels() {
     SortedMap<String, String> labels = labels();

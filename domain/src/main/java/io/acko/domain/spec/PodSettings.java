@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param serverSecurityContext {@code aerospikeContainer.securityContext}
  * @param probes the timing of the server's probes
  * @param multiPodPerHost whether two pods may share a Kubernetes node; true unless set to false
- * @param readinessGate whether the operator makes a pod unready that is outside the majority
- *     cluster
+ * @param readinessGate whether the operator makes a pod unready while its server is outside the
+ *     majority cluster
  */
 public record PodSettings(
     CustomMetadata metadata,
@@ -39,7 +39,10 @@ public record PodSettings(
     Duration terminationGracePeriod,
     ManagementPolicy podManagementPolicy) {
 
-  /** An idle server with an empty namespace was measured at 220 to 275 MiB. */
+  /**
+   * The memory to allow for an idle server. A server with an empty namespace was measured at 220 to
+   * 275 MiB.
+   */
   public static final int IDLE_SERVER_MEBIBYTES = 300;
 
   private static final int DEFAULT_GRACE_SECONDS = 60;
@@ -69,9 +72,10 @@ public record PodSettings(
   }
 
   /**
-   * Returns whether the spec runs a container as a user other than root; empty if it does not say.
+   * Returns whether the spec runs a container as a user other than root; empty if the spec sets
+   * neither {@code runAsUser} nor {@code runAsNonRoot}.
    *
-   * @param own the security context of the container, which overrides that of the pod
+   * @param own the security context of the container, which overrides the pod's context
    */
   public Optional<Boolean> runsAsNonRoot(JsonObject own) {
     JsonObject context = securityContext.overlaidBy(own);
@@ -81,7 +85,10 @@ public record PodSettings(
         .or(() -> context.text("runAsNonRoot").map("true"::equals));
   }
 
-  /** Returns whether the server has a request for a resource, or a limit, which implies one. */
+  /**
+   * Returns whether the server has a request for a resource. A limit counts too, because it implies
+   * a request.
+   */
   public boolean requests(String resource) {
     return serverResources
         .at("requests", resource)

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 /**
  * A group of pods with common scheduling constraints, which runs as one StatefulSet.
  *
- * <p>Aerospike Community Edition ignores racks when it places the replicas of a record. They are
- * certain to be in different racks only with {@link RackConfig#acrossRacks}.
+ * <p>Aerospike Community Edition ignores racks when it places the replicas of a record. The
+ * replicas are certain to be in different racks only with {@link RackConfig#acrossRacks}.
  *
  * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else at least 1
  * @param placement the node labels that the rack's pods require
- * @param aerospikeConfig merged over the cluster's configuration
+ * @param aerospikeConfig the rack's settings, which are merged over the cluster's configuration
  * @param storage replaces the cluster's storage for this rack
  */
 public record Rack(
@@ -35,11 +35,12 @@ public record Rack(
   private static final String NAMESPACES = "namespaces";
   private static final String FACTOR = "replication-factor";
 
-  /** The only rack of a cluster that configures none. */
+  /** The only rack of a cluster that configures no racks. */
   public static final Rack IMPLICIT = withDefaults(0);
 
   /**
-   * A rack's {@code podSpec}. A field that is present, even empty, replaces the cluster's.
+   * A rack's {@code podSpec}. A field that is present, even empty, replaces the same field of the
+   * cluster.
    *
    * @param document the JSON that was parsed, as input of the pod spec hash
    */
@@ -68,8 +69,9 @@ public record Rack(
   }
 
   /**
-   * Returns a removed rack with the replication factors of the new spec. Its remaining pods need
-   * those, because Aerospike nodes with different factors cannot form a cluster (server 8.1.2).
+   * Returns a copy of this rack with the replication factors of the new spec. When a rack is
+   * removed, its remaining pods need the new factors, because Aerospike nodes with different
+   * factors cannot form a cluster (server 8.1.2).
    */
   public Rack withFactorsOf(ClusterSpec spec) {
     if (!aerospikeConfig.has(NAMESPACES)) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * {@code spec.rackConfig}.
  *
- * @param racks never empty; holds the implicit rack 0 if the spec lists none
+ * @param racks the racks. If the spec lists no racks, this list holds the implicit rack 0
  * @param maxIgnorablePods how many unready pods of a rack the safety checks may ignore
  * @param acrossRacks whether {@code replicaPlacement} is {@code AcrossRacks}
  */

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The spec of an AerospikeRestore. A valid one has either {@code backupName} or {@code source}.
+ * The spec of an AerospikeRestore. A valid spec has either {@code backupName} or {@code source}.
  *
  * @param backupName an AerospikeBackup in the same namespace
  * @param source the {@code destination} to which the backup was written
- * @param backupId a backup at the source; empty for the last good one of the cluster
+ * @param backupId a backup at the source; empty for the last good backup of the cluster
  * @param allowNoBackup whether the restore completes without data if the source has no backup
  * @param namespaces the namespaces to restore; empty for all
  * @param sets the sets to restore; empty for all records
@@ -34,7 +34,7 @@ public record RestoreSpec(
     FAIL,
     /** Only the missing records are restored. */
     KEEP,
-    /** The records of the backup replace those with the same key. */
+    /** The records of the backup replace existing records with the same key. */
     OVERWRITE
   }
 
@@ -44,7 +44,7 @@ public record RestoreSpec(
         spec.text("clusterName").orElse(""),
         spec.nonEmptyText("backupName"),
         BackupDestination.read(spec.map("source")),
-        // Not parsed: a malformed id must never be read as "the newest backup".
+        // A malformed id is kept, because an absent id would mean "the newest backup".
         spec.nonEmptyText("backupId").map(BackupId::new),
         spec.isTrue("allowNoBackup"),
         spec.choice("existingRecords", ExistingRecords.values()).orElse(ExistingRecords.FAIL),

@@ -4,7 +4,10 @@ import java.util.regex.Pattern;
 
 /** Quotes text for a command that a message tells a person to paste into a shell. */
 public final class ShellWord {
-  /** A leading {@code =} has a meaning in zsh. */
+  /**
+   * Matches text that needs no quotes. A leading {@code =} needs quotes, because it has a special
+   * meaning in zsh.
+   */
   private static final Pattern PLAIN = Pattern.compile("(?!=)[\\w@%+=:,./-]+");
 
   private ShellWord() {}

@@ -48,7 +48,10 @@ public record Volume(
         method(volume, "wipeMethod", source, storage));
   }
 
-  /** Only a PVC is known to be new or used, so other volumes are never initialized or wiped. */
+  /**
+   * Returns the init or wipe method of a volume. Only PVCs are initialized or wiped, because the
+   * operator cannot know whether any other volume is new or used.
+   */
   private static VolumeInitMethod method(
       JsonObject volume, String field, VolumeSource source, JsonObject storage) {
     return switch (source) {

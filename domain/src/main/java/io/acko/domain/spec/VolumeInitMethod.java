@@ -35,7 +35,10 @@ public enum VolumeInitMethod implements ApiEnum {
     return ApiEnum.parse(values(), text).filter(method -> method.supports(block)).orElse(NONE);
   }
 
-  /** Returns whether the method works on a block volume, or else on a filesystem volume. */
+  /**
+   * Returns whether the method works with the given volume mode: block if {@code block} is true,
+   * and filesystem otherwise.
+   */
   public boolean supports(boolean block) {
     return block ? forDevices : forDirectories;
   }

@@ -26,7 +26,8 @@ final class AbsctlConfig {
   /**
    * The files of one namespace.
    *
-   * @param directory relative to the prefix; empty for the prefix itself
+   * @param directory the directory of the files, relative to the destination's prefix; empty if
+   *     they are directly below the prefix
    */
   record Files(String namespace, String directory, boolean compressed) {
     static Files of(BackupId backup, String namespace) {
@@ -41,7 +42,8 @@ final class AbsctlConfig {
   }
 
   /**
-   * @param root the prefix in a bucket, or its path on a mounted PVC
+   * @param root the directory that holds the backups: a prefix in a bucket, or a path on a mounted
+   *     PVC
    */
   AbsctlConfig(JobRequest request, String root, JobTask.Servers servers) {
     this.request = request;
@@ -53,12 +55,15 @@ final class AbsctlConfig {
     return text("backup", files, withRates().put("compact", true));
   }
 
-  /** Reads the files, and writes nothing. */
+  /** Returns the configuration for a run that validates the files, and writes nothing. */
   String validation(Files files) {
     return text("restore", files, JsonObject.build().put("validate", true));
   }
 
-  /** Restores the checked UDFs and indexes that the plan holds for a namespace. */
+  /**
+   * Returns the configuration that restores the UDFs and indexes of a namespace from their checked
+   * copy in {@code plan/}.
+   */
   String definitions(String namespace) {
     JsonObject options =
         JsonObject.build()
@@ -71,8 +76,8 @@ final class AbsctlConfig {
   }
 
   /**
-   * Restores only records, because absctl copies the names of UDFs and indexes into info commands
-   * unchecked.
+   * Returns the configuration that restores the records. It skips UDFs and indexes, because absctl
+   * would copy their names into info commands without checking them.
    */
   String restore(Files files, JobTask.Restore task) {
     boolean overwrite = task.existingRecords() == RestoreSpec.ExistingRecords.OVERWRITE;
@@ -135,7 +140,7 @@ final class AbsctlConfig {
     };
   }
 
-  /** JSON is valid as a value in YAML. */
+  /** Returns one line of YAML. The value is written as JSON, which is also valid YAML. */
   private static String line(String key, JsonValue value) {
     return key + ": " + JsonPrinter.print(value) + "\n";
   }

@@ -43,7 +43,9 @@ record AbsctlReport(JsonObject fields) {
     }
   }
 
-  /** Returns the report of a run; empty if there is none, or if it lacks a count. */
+  /**
+   * Returns the report of a run; empty if absctl logged no report, or if the report lacks a count.
+   */
   static Optional<AbsctlReport> of(JobFacts facts, Run run, String namespace) {
     return facts.lines(run.file(namespace)).reversed().stream()
         .flatMap(line -> JsonParser.parse(line).stream())

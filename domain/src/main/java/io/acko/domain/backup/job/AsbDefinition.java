@@ -15,15 +15,21 @@ import java.util.stream.Stream;
  */
 sealed interface AsbDefinition {
 
-  /** Describes why the restore of a namespace must not use this; empty if it may. */
+  /**
+   * Describes why the restore of a namespace must not use this definition; empty if the definition
+   * is safe.
+   */
   Optional<String> problem(String restoredNamespace);
 
-  /** Returns the entry for a file, with its final line break. */
+  /** Returns this definition as an entry of a backup file, with its final line break. */
   String print();
 
   record Udf(String name, String content) implements AsbDefinition {
 
-    /** The name becomes a value in {@code udf-put}, and then the name of a file on each server. */
+    /**
+     * Returns whether the name of a UDF is safe to use. The name becomes a value in {@code
+     * udf-put}, and then the name of a file on each server.
+     */
     static boolean isValidName(String text) {
       return InfoText.isValue(text) && RelativePath.isSegment(text);
     }
@@ -44,8 +50,8 @@ sealed interface AsbDefinition {
   /**
    * A secondary index.
    *
-   * @param kind {@code i} for an index on a bin, {@code e} for one on an expression
-   * @param base64 the context or the expression; empty if there is none
+   * @param kind {@code i} for an index on a bin, {@code e} for an index on an expression
+   * @param base64 the index's context or expression in Base64; empty if the index has neither
    */
   record Index(
       String kind,

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  * <p>A UDF need not be valid UTF-8, so each character of a string stands for one byte of the file.
  */
 final class AsbFormat {
-  /** A word ends at a space, and a backslash escapes the next byte. The limit is that of absctl. */
+  /**
+   * A word ends at a space, and a backslash escapes the next byte. The length limit is the same as
+   * in absctl.
+   */
   private static final String WORD = "(?s:[^\\\\ ]|\\\\.){0,1000}+";
 
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
@@ -31,8 +34,8 @@ final class AsbFormat {
   private AsbFormat() {}
 
   /**
-   * Returns the definitions up to the first entry that is a record, malformed or cut off. Only a
-   * count from another source can tell whether these are all.
+   * Returns the definitions up to the first entry that is a record, malformed or cut off. The
+   * result may be incomplete. To detect that, compare it with a count from another source.
    */
   static List<AsbDefinition> parse(String head) {
     Matcher header = HEADER.matcher(head);

@@ -11,7 +11,7 @@ import io.acko.domain.spec.Uid;
  *
  * @param name the name of the Job; at most 63 characters
  * @param operatorImage the operator's image, which the {@link JobStep} containers run
- * @param openShift whether admission assigns the user and group IDs
+ * @param openShift whether the Job runs on OpenShift, which itself assigns the user and group IDs
  */
 public record BackupJob(
     ClusterKey cluster,
@@ -26,7 +26,7 @@ public record BackupJob(
   /** Label of a Job and its pod: the UID of the owner. */
   public static final String OWNER_UID_LABEL = PersistedKey.OWNER_UID.key();
 
-  /** Returns the name that a build from source gives the operator's image. */
+  /** Returns the name of the operator's image when it is built from source. */
   public static String localImage(String version) {
     return "acko:" + version;
   }

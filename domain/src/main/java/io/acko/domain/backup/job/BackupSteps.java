@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  * backup is complete.
  */
 final class BackupSteps {
-  /** How {@code back-up.sh} notes a bin in the sample that absctl could not read. */
+  /**
+   * {@code back-up.sh} examines a sample of the records. It writes this line for each bin that
+   * absctl could not read.
+   */
   private static final String NIL_BIN = "- N";
 
   /** A name in the answer to {@code udf-list}. */
@@ -107,8 +110,8 @@ final class BackupSteps {
     if (indexes.startsWith("ERROR")) {
       return failed("A node does not list its indexes: " + indexes);
     }
-    // A client chooses the names of indexes, and must not be able to make a restore refuse the
-    // backup.
+    // Indexes with invalid names are left out. Otherwise a client could choose an index name that
+    // makes a restore refuse the whole backup.
     List<String> restorable = new ArrayList<>();
     for (IndexDefinition index : IndexDefinition.parseAll(indexes)) {
       if (!index.isValid()) {
@@ -164,7 +167,7 @@ final class BackupSteps {
 
   /**
    * Warns about a user-defined function (UDF) whose name a restore would refuse. A client chooses
-   * the names of UDFs, and absctl cannot leave a single one out.
+   * the names of UDFs, and absctl cannot leave a single UDF out of the backup.
    */
   private Optional<String> udfWarning() {
     return UDF_NAME

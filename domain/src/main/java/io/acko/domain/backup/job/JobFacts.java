@@ -37,7 +37,10 @@ record JobFacts(Map<String, String> files) {
     return new StoreContents(listed);
   }
 
-  /** Returns the SHA-256 of each data file. rclone separates it from the path by two spaces. */
+  /**
+   * Returns the SHA-256 of each data file. rclone separates the checksum from the path by two
+   * spaces.
+   */
   SortedMap<String, String> checksums() {
     SortedMap<String, String> checksums = new TreeMap<>();
     for (String line : lines("checksums")) {

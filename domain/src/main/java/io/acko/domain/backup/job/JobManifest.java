@@ -59,7 +59,10 @@ public final class JobManifest {
   private static final String BACK_UP = ABSCTL + script("back-up.sh");
   private static final String RESTORE = ABSCTL + script("restore.sh");
 
-  /** An unreachable store fails the attempt within minutes; the operator retries with backoff. */
+  /**
+   * With these options, an unreachable store fails the attempt within minutes; the operator retries
+   * with backoff.
+   */
   private static final Map<String, String> RCLONE_OPTIONS =
       Map.of(
           "RCLONE_CONFIG", "/dev/null",
@@ -149,7 +152,7 @@ public final class JobManifest {
         .put("terminationGracePeriodSeconds", 1)
         // Workload identity injects a token of its own.
         .put("automountServiceAccountToken", false)
-        // The variables of a Service named rclone would be read as options.
+        // If a Service were named rclone, rclone would read its variables as options.
         .put("enableServiceLinks", false)
         .putText("serviceAccountName", settings.serviceAccountName())
         .put(
@@ -286,7 +289,8 @@ public final class JobManifest {
         variables.put("RCLONE_S3_ENV_AUTH", "true");
         // Otherwise rclone creates a missing bucket.
         variables.put("RCLONE_S3_NO_CHECK_BUCKET", "true");
-        // With SSE-KMS an ETag is not the MD5. The manifest has a checksum of its own.
+        // Skip rclone's check, because with SSE-KMS encryption an ETag is not the file's MD5. The
+        // manifest has its own checksums.
         variables.put("RCLONE_IGNORE_CHECKSUM", "true");
         s3.endpoint().ifPresent(endpoint -> variables.put("RCLONE_S3_ENDPOINT", endpoint));
       }
@@ -320,10 +324,10 @@ public final class JobManifest {
     variables.put("REPORT", "/dev/termination-log");
     variables.put("URL", job.destination().url());
     variables.put("KIND", job.destination().url().split(":")[0]);
-    // Go reads this directory in addition to the bundle of the image.
+    // Go programs trust the CAs in this directory in addition to the CAs of the image.
     caSecret().ifPresent(_ -> variables.put("SSL_CERT_DIR", "/" + CA));
     List<JsonObject> env = new ArrayList<>();
-    // Unescaped, the kubelet would replace $(NAME) in the cluster's spec with a variable.
+    // Escape "$", or the kubelet would expand a $(NAME) that occurs in the cluster's spec.
     variables.forEach(
         (key, value) ->
             env.add(JsonObject.ofTexts(Map.of("name", key, "value", value.replace("$", "$$")))));

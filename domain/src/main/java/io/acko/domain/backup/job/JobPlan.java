@@ -48,7 +48,7 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
 
   /**
    * Converts a decision into a plan. If the store must be changed first, this step does not report
-   * the result. The later container that makes the changes reports it.
+   * the result. The later container that makes the changes reports the result.
    */
   static JobPlan of(StoreDecisions.Decision decision) {
     String report = JobReport.text(decision.result());

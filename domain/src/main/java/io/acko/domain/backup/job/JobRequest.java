@@ -39,7 +39,7 @@ public record JobRequest(
    */
   private static final int FORMAT = 1;
 
-  /** The limits of absctl; 0 for none. */
+  /** The parallelism and rate limits of absctl. A rate of 0 means no limit. */
   public record Rates(int parallel, int recordsPerSecond, int bandwidthMiBPerSecond) {}
 
   static JobRequest of(BackupJob job) {
@@ -52,7 +52,7 @@ public record JobRequest(
     return new JobRequest(job.cluster(), job.owner().uid(), job.destination(), rates, job.task());
   }
 
-  /** Returns the decisions about the store as the Job has read it. */
+  /** Returns the {@link StoreDecisions} for the store contents that the Job has read. */
   StoreDecisions decisions(JobFacts facts, Instant now) {
     return new StoreDecisions(cluster, destination.url(), facts.store(), now);
   }

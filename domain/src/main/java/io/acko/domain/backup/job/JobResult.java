@@ -35,9 +35,10 @@ public sealed interface JobResult {
    * superseded backups, then the good ones, each oldest first. The newer backups may be missing
    * from the list, because it must fit into a termination message.
    *
-   * @param completeCount their number, including those that are not listed
-   * @param unconfirmed the newest backup of the cluster, unless it is good
-   * @param kept the newest of the backups that stay until a later one is confirmed
+   * @param completeCount the number of these backups, including the backups that are not listed
+   * @param unconfirmed the newest backup of the cluster, if that backup is not good
+   * @param kept backups that the retention must keep until the user confirms a later backup. Only
+   *     the newest are listed
    */
   record Listed(
       int completeCount,
@@ -49,15 +50,15 @@ public sealed interface JobResult {
   /**
    * The newest backups in the store.
    *
-   * @param count their number, including the older ones that did not fit
+   * @param count the number of backups, including older backups that did not fit into the rows
    * @param rows one row per backup, newest first: its ID, cluster, state, the cluster in which its
    *     data originated, and the number of records
    */
   record Described(int count, List<List<String>> rows) implements JobResult {}
 
   /**
-   * The backups are deleted, except for the skipped ones. Those must stay, because the store has
-   * changed since they were selected.
+   * The backups are deleted, except for the skipped ones. The skipped backups must stay, because
+   * the store has changed since they were selected.
    */
   record Deleted(List<BackupId> skipped) implements JobResult {}
 

@@ -22,8 +22,8 @@ public final class JobResults {
 
   /**
    * Returns how a Job ended; empty while it runs. Only the message of a pod's last container counts
-   * as a success, so a Job whose pod was deleted has failed. So has one that exceeds {@link
-   * #START_TIMEOUT}.
+   * as a success, so a Job whose pod was deleted has failed. A Job has also failed if it exceeds
+   * {@link #START_TIMEOUT}.
    *
    * @param pods the pods that the Job controls
    */
@@ -124,13 +124,15 @@ public final class JobResults {
         .findFirst();
   }
 
-  /** Returns why a Job waits for its pod or its next container, if Kubernetes has said so. */
+  /**
+   * Returns why a Job waits for its pod or its next container, if Kubernetes has reported a cause.
+   */
   public static Optional<String> obstacle(ObservedJob job) {
     return job.pods().stream()
         .flatMap(pod -> problem(pod).stream())
         .map(PodProblem::text)
         .findFirst()
-        // The Job controller names another pod at each attempt.
+        // Remove the pod's name, which changes with each attempt of the Job controller.
         .or(
             () ->
                 job.warning()

@@ -26,7 +26,10 @@ public enum JobStep {
   LIST_BACKUPS,
   PLAN_DELETION;
 
-  /** The first argument of these containers. The second is their name. */
+  /**
+   * The first argument of a container that runs a step. The second argument is the container's
+   * name.
+   */
   public static final String COMMAND = "job-step";
 
   /**
@@ -36,7 +39,10 @@ public enum JobStep {
    */
   public static final int MAX_HEAD_BYTES = 8 * 1024 * 1024;
 
-  /** The variable with the prefix in a bucket, or its path on a mounted PVC. */
+  /**
+   * The environment variable that names the directory of the backups: a prefix in a bucket, or a
+   * path on a mounted PVC.
+   */
   static final String DIRECTORY = "DIRECTORY";
 
   static final String POD_UID = "POD_UID";
@@ -49,7 +55,7 @@ public enum JobStep {
   /**
    * Runs the step with this container name.
    *
-   * @param variables those of the container
+   * @param variables the environment variables of the container
    * @param files the text of each file below {@code facts/} by its path
    * @param heads returns the decompressed start of the n-th file that {@code facts/heads} lists,
    *     counted from 0, with one character for each byte. The files are read on demand, because

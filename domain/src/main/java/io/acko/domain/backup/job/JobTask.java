@@ -17,14 +17,17 @@ public sealed interface JobTask {
     return List.of();
   }
 
-  /** The service address of a node: its pod's DNS name, because another pod may reuse an IP. */
+  /**
+   * The service address of a node. The host is the pod's DNS name, because another pod may reuse an
+   * IP.
+   */
   record Node(String host, int port) {}
 
   /**
    * The nodes of a stable cluster.
    *
    * @param clusterKey the key that every node must still report
-   * @param image the cluster's image, whose shell queries the nodes
+   * @param image the cluster's server image, in which the Job runs the scripts that query the nodes
    */
   record Servers(List<Node> nodes, String clusterKey, String image) {}
 
@@ -57,7 +60,7 @@ public sealed interface JobTask {
    * Reads a manifest and writes nothing. Ends with {@link JobResult.Found}, or with {@link
    * JobResult.NoBackup} if no id is given and the destination has no complete backup.
    *
-   * @param backup absent for the last good backup of the cluster
+   * @param backup the backup to find; absent to find the last good backup of the cluster
    */
   record Find(Optional<BackupId> backup) implements JobTask {}
 
@@ -65,7 +68,7 @@ public sealed interface JobTask {
    * Verifies every checksum, then restores the namespaces. Ends with {@link JobResult.Restored}. It
    * can be repeated after a failure.
    *
-   * @param sets empty for all records
+   * @param sets the sets to restore; empty to restore all records
    */
   record Restore(
       BackupId backup,
@@ -78,21 +81,23 @@ public sealed interface JobTask {
   /**
    * Lists the good backups of a schedule. Ends with {@link JobResult.Listed}.
    *
-   * @param confirm a backup that a person has confirmed, which is first recorded in the store
+   * @param confirm a backup that a person has confirmed. The Job records the confirmation in the
+   *     store before it lists the backups
    */
   record ListBackups(String scheduleName, Optional<BackupId> confirm) implements JobTask {}
 
   /**
    * Describes the backups of all clusters for a person. Ends with {@link JobResult.Described}.
    *
-   * @param before the last backup of the previous result, if that was incomplete
+   * @param before if present, only backups older than this ID are described. This continues an
+   *     incomplete result
    * @param confirm as in {@link ListBackups}
    */
   record Describe(Optional<BackupId> before, Optional<BackupId> confirm) implements JobTask {}
 
   /**
-   * Deletes backups of a schedule, each manifest first. Ends with {@link JobResult.Deleted}. It can
-   * be repeated after a failure.
+   * Deletes backups of a schedule. The manifest of a backup is deleted before its data. Ends with
+   * {@link JobResult.Deleted}. It can be repeated after a failure.
    */
   record Delete(String scheduleName, List<BackupId> backups) implements JobTask {
     public Delete {

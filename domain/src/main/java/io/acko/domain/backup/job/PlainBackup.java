@@ -23,7 +23,10 @@ record PlainBackup(List<Files> namespaces) {
   private static final String WARNING =
       "The files have no manifest. Not verified: that the backup is complete, that its files are unchanged, and that the namespaces have room. Compare the number of restored records with the old cluster";
 
-  /** Returns the files, which may be none; unknown if they are not those of one backup. */
+  /**
+   * Returns the backup, which has no namespaces if no files were found. The result is unknown if
+   * the files do not form a single plain backup.
+   */
   static Reading<PlainBackup> read(JobFacts facts, String url) {
     List<String> paths = facts.lines("plain");
     if (paths.stream()
@@ -54,7 +57,10 @@ record PlainBackup(List<Files> namespaces) {
     return new Reading.Known<>(new PlainBackup(found));
   }
 
-  /** The header of a compressed file cannot be read, so its directory names the namespace. */
+  /**
+   * Takes the namespace of a file from its header. The header of a compressed file cannot be read,
+   * so the name of its directory is used instead.
+   */
   private static Files files(String url, String path, String start) {
     String directory = path.substring(0, path.lastIndexOf('/') + 1);
     Matcher header = HEADER.matcher(start);

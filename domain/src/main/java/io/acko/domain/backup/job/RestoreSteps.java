@@ -134,7 +134,10 @@ final class RestoreSteps {
     return JobPlan.next(plan);
   }
 
-  /** Returns the definitions to restore from the files. {@link #judge()} notices missing ones. */
+  /**
+   * Returns the definitions to restore from the files. {@link #judge()} detects later if any
+   * definition is missing.
+   */
   private List<AsbDefinition> definitions(Files files) {
     List<String> paths = facts.lines("heads");
     List<AsbDefinition> definitions = new ArrayList<>();
@@ -297,8 +300,8 @@ final class RestoreSteps {
   }
 
   /**
-   * Returns whether the cluster keeps its user-defined functions (UDFs) instead of getting those of
-   * the backup. A partial restore must not replace the modules that the applications use now.
+   * Returns whether the cluster keeps its user-defined functions (UDFs) instead of getting the UDFs
+   * of the backup. A partial restore must not replace the modules that the applications use now.
    */
   private boolean keepsOwnUdfs() {
     return clusterHasUdfs()

@@ -38,7 +38,10 @@ public final class StoreDecisions {
 
   private static final int LINE_LENGTH = 8;
 
-  /** The result holds only after all operations have succeeded. */
+  /**
+   * The changes to make in the store, and the result to report. The result is valid only after all
+   * operations have succeeded.
+   */
   public record Decision(List<StoreOperation> operations, JobResult result) {
     public Decision {
       operations = List.copyOf(operations);
@@ -50,7 +53,7 @@ public final class StoreDecisions {
   private final StoreContents contents;
   private final Instant now;
 
-  /** Decides for the Job of a cluster. The URL of the store is only for messages. */
+  /** Creates the decisions for a Job of a cluster. The URL of the store is only for messages. */
   public StoreDecisions(ClusterKey cluster, String url, StoreContents contents, Instant now) {
     this.cluster = cluster;
     this.url = url;
@@ -180,14 +183,17 @@ public final class StoreDecisions {
                         .formatted(url, id, problem)));
   }
 
-  /** Returns what the manifest of a backup says of its data; empty unless it is readable. */
+  /**
+   * Returns what the manifest of a backup records about the data; empty if the manifest is
+   * unreadable.
+   */
   public Optional<BackupData> data(BackupId id) {
     return StoredBackup.read(contents, id).manifest().map(BackupManifest::data);
   }
 
   /**
    * Returns why a backup must not be restored. absctl restores every file in the directory, so an
-   * additional file is damage too. It reads only the manifest of this backup.
+   * additional file is damage too. This method reads only the manifest of this backup.
    *
    * @param actual the checksums of the files in the store, as in {@link BackupData#checksums}
    */
@@ -283,8 +289,9 @@ public final class StoreDecisions {
   }
 
   /**
-   * Deletes backups, each manifest first, so that a complete backup always has its files. The store
-   * may have changed since the operator selected them, so it skips those that must now stay.
+   * Deletes backups. Each manifest is deleted before its data, so that a complete backup always has
+   * its files. The store may have changed since the operator selected the backups, so any backup
+   * that must now stay is skipped.
    */
   public Decision delete(JobTask.Delete task) {
     BackupHistory history = history(contents);

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * What a Job has measured of the data that it backed up.
+ * The sizes, counts and checksums of the data that a Job has backed up.
  *
  * @param sizeBytes the size of the compressed files
  * @param indexes the server's answer to {@code sindex-list}
@@ -29,7 +29,10 @@ public record BackupData(
     String indexes,
     SortedMap<String, String> checksums,
     List<String> warnings) {
-  /** A message has to fit into the termination message of a container. */
+  /**
+   * The maximum length of a name in a message. The message has to fit into the termination message
+   * of a container.
+   */
   private static final int MAX_QUOTED_LENGTH = 64;
 
   /**
@@ -46,7 +49,9 @@ public record BackupData(
     warnings = List.copyOf(warnings);
   }
 
-  /** Returns the number of records of a namespace; 0 if the backup lacks it. */
+  /**
+   * Returns the number of records of a namespace; 0 if the backup does not contain the namespace.
+   */
   public long records(String namespace) {
     return namespaces.stream()
         .filter(one -> one.name().equals(namespace))
@@ -70,7 +75,8 @@ public record BackupData(
 
   /**
    * Describes the first name that a restore must not use; empty if there is none. The checksum of a
-   * manifest does not protect the names, because a forger can compute it.
+   * manifest does not protect the names, because an attacker who changes a name can also compute
+   * the new checksum.
    */
   public Optional<String> invalidName() {
     List<String> names = namespaces.stream().map(Namespace::name).toList();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class BackupHistory {
 
-  /** A restore of a whole backup that a cluster has completed since its last loss. */
+  /** A restore of a whole backup that a cluster has completed since it last lost data. */
   public record Restore(BackupId backup, Instant startedAt) {}
 
   /** The backups that are not dated in the future, oldest first. */
@@ -145,8 +145,8 @@ public final class BackupHistory {
 
   /**
    * Returns the backup to restore if the user has not named one. This is normally the last good
-   * backup. If a newer backup is unreadable, that backup is returned and the restore fails, because
-   * restoring an older backup would lose data without notice.
+   * backup. If a newer backup is unreadable, the unreadable backup is returned, so that the restore
+   * fails. Restoring an older backup instead would lose data without notice.
    */
   public Optional<StoredBackup> toRestore() {
     return past.reversed().stream()
@@ -154,7 +154,7 @@ public final class BackupHistory {
         .findFirst();
   }
 
-  /** Returns the newest backup, unless it is good. */
+  /** Returns the newest backup if it is not good; otherwise empty. */
   public Optional<UnconfirmedBackup> unconfirmed() {
     if (past.isEmpty() || past.getLast().state().isGood()) {
       return Optional.empty();
@@ -162,7 +162,7 @@ public final class BackupHistory {
     return Optional.of(new UnconfirmedBackup(past.getLast().id(), past.getLast().state()));
   }
 
-  /** Compares a new backup with those in the store. */
+  /** Compares a new backup with the backups in the store. */
   public BackupLineage lineageOf(BackupOrigin origin, BackupData data, Optional<Restore> restore) {
     boolean restored = restore.isPresent() && isOfLastGood(restore.get());
     Optional<StoredBackup> previous = restored ? lastGood() : newest();
@@ -194,8 +194,8 @@ public final class BackupHistory {
 
   /**
    * Returns the backup with which a new backup is compared. If all backups are dated in the future,
-   * it returns one of those. Otherwise a wrong clock would make the new backup look like the first
-   * one, which is good without a comparison.
+   * the newest of them is used. Without this fallback, a wrong clock would make the new backup look
+   * like the cluster's first backup, which always counts as good.
    */
   private Optional<StoredBackup> newest() {
     return Stream.concat(past.reversed().stream(), future.reversed().stream()).findFirst();
@@ -264,17 +264,17 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns whether a good backup can follow one in this state without any action by the user. Of
-   * the states that are not good, only a drop in records can end by itself.
+   * Returns whether a good backup can follow a backup in this state without any action by the user.
+   * Of the states that are not good, only a drop in records can end by itself.
    */
   private static boolean isUninterrupted(BackupState state) {
     return state.isGood() || state == BackupState.RECORDS_DROPPED;
   }
 
   /**
-   * Returns the backups with whose record counts a new backup is compared. These are all backups
-   * that it could replace, except those from before the last confirmed one. A comparison with only
-   * the previous backup would miss a gradual loss.
+   * Returns the backups with whose record counts a new backup is compared. These are the backups
+   * that the new backup could replace. Backups older than the last confirmed backup are left out. A
+   * comparison with only the previous backup would miss a gradual loss.
    */
   private List<StoredBackup> references() {
     return Stream.concat(
@@ -329,8 +329,8 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns the first of the backups, and the following ones that would have been good if the first
-   * had been good.
+   * Returns the first backup of the list, and the following backups that continue its data. A
+   * confirmation of the first backup makes all of them good.
    */
   private static List<StoredBackup> continuation(List<StoredBackup> backups) {
     List<StoredBackup> chain = new ArrayList<>(backups.subList(0, 1));

@@ -14,11 +14,11 @@ import java.util.Optional;
  * manifests, so that deleting old backups changes the state of no other backup.
  *
  * @param line the UID of the cluster in which the data originated
- * @param previous the backup that it follows, or that the cluster has restored since
- * @param confirmed the newest backup that a person had confirmed
- * @param kept for each time that the number of records dropped and later recovered, the last backup
- *     before the drop
- * @param superseded the backups from during those drops
+ * @param previous the preceding backup. If the cluster has just restored its last good backup, this
+ *     is the restored backup
+ * @param confirmed the newest backup that a person had confirmed when this backup was made
+ * @param kept the last good backup before each temporary drop in the number of records
+ * @param superseded the backups that were made during those drops
  */
 public record BackupLineage(
     BackupState state,

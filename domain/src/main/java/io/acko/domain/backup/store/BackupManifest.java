@@ -21,7 +21,8 @@ import java.util.NoSuchElementException;
  * with sorted keys, so reformatting the file does not invalidate it. A release may add fields
  * without a new format version, if an older reader can ignore them.
  *
- * @param source the resource and the cluster's spec, for a person to read
+ * @param source details of the AerospikeBackup and a copy of the cluster's spec, for a person to
+ *     read
  */
 public record BackupManifest(
     ClusterKey cluster,
@@ -39,7 +40,7 @@ public record BackupManifest(
   /** The manifest is intact. */
   public record Intact(BackupManifest manifest) implements Parsed {}
 
-  /** The state is {@code Damaged} or {@code NewerFormat}. */
+  /** The manifest cannot be read. The state is {@code Damaged} or {@code NewerFormat}. */
   public record Unreadable(BackupState state) implements Parsed {}
 
   /** Reads a manifest from any text. */

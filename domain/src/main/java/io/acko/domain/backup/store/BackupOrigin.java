@@ -10,9 +10,10 @@ import java.util.List;
  * <p>{@link BackupHistory} compares these values between backups, to detect that the cluster was
  * recreated or has lost records.
  *
- * @param noLossSince changes with each loss of records
- * @param maxDropPercent by how much the records of a namespace may be fewer than in an earlier
- *     backup
+ * @param noLossSince the time since which the cluster has reported no loss of records. Each loss
+ *     changes this time
+ * @param maxDropPercent the largest tolerated drop in a namespace's record count, in percent. With
+ *     33, a namespace that had 100 records in an earlier backup must still have at least 67
  * @param caches the namespaces whose number of records may drop without limit
  */
 public record BackupOrigin(

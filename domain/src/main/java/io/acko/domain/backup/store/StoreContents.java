@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * <p>A store is the bucket, Azure container or PVC that holds the backups.
  *
  * @param files the text of each file by its path below the prefix, such as {@code
- *     ID/manifest.json}. Only the text of a manifest is read; that of other files may be empty.
+ *     ID/manifest.json}. Only the text of a manifest is read; the text of other files may be empty.
  *     Data files need not be listed.
  */
 public record StoreContents(SortedMap<String, String> files) {
@@ -41,7 +41,10 @@ public record StoreContents(SortedMap<String, String> files) {
     return files.containsKey(StoreLayout.path(id, file));
   }
 
-  /** Returns whether a directory has been a complete backup, and its deletion has not begun. */
+  /**
+   * Returns whether a directory holds a backup that was completed, and whose deletion has not
+   * begun.
+   */
   public boolean isBackup(BackupId id) {
     return has(id, StoreLayout.MANIFEST) || has(id, StoreLayout.COMPLETE);
   }

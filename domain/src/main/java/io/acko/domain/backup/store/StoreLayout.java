@@ -7,21 +7,31 @@ import java.util.Optional;
 
 /** The names of the files that a backup's directory has beside its data (ADR 0082). */
 public final class StoreLayout {
-  /** Makes the directory a backup. It is written after the data, and deleted before it. */
+  /**
+   * The file that marks a directory as a backup. It is written after the data, and deleted before
+   * the data.
+   */
   public static final String MANIFEST = PersistedKey.BACKUP_MANIFEST.key();
 
   /**
-   * Written after the manifest, so that a backup that has lost it is not taken for a failed one.
+   * A marker file that is written after the manifest. If the manifest is lost later, the marker
+   * shows that the directory is not a failed attempt.
    */
   public static final String COMPLETE = PersistedKey.BACKUP_COMPLETE.key();
 
-  /** Starts the name of the file that is written first. */
+  /** The name prefix of the owner file, which is the first file that an attempt writes. */
   public static final String OWNER_PREFIX = PersistedKey.BACKUP_OWNER.key();
 
-  /** Followed by the ID of a confirmed backup, which this one is or continues. */
+  /**
+   * The name prefix of a file that records the user's confirmation. The rest of the name is the ID
+   * of the confirmed backup. Later backups that continue its data get the same file.
+   */
   static final String CONFIRMED_PREFIX = PersistedKey.BACKUP_CONFIRMED.key();
 
-  /** No name of a Kubernetes object contains it. */
+  /**
+   * Separates the parts of an owner file's name. It cannot occur in those parts, which are
+   * Kubernetes names or UIDs.
+   */
   private static final String SEPARATOR = "_";
 
   private StoreLayout() {}
@@ -34,7 +44,8 @@ public final class StoreLayout {
   /**
    * Returns the name of the owner file, which identifies the cluster without the manifest.
    *
-   * @param owner the name of the schedule, or the UID of an AerospikeBackup that has none
+   * @param owner the name of the schedule. For a backup without a schedule, the UID of the
+   *     AerospikeBackup
    */
   public static String ownerFile(ClusterKey cluster, String owner) {
     return OWNER_PREFIX + String.join(SEPARATOR, cluster.namespace(), cluster.name(), owner);

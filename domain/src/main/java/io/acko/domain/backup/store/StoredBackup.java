@@ -14,9 +14,11 @@ import java.util.stream.Stream;
  * One backup in a backup store, as read from its directory. {@link BackupHistory} explains its
  * state, and what it means that the user confirms a backup.
  *
- * @param cluster empty if neither the manifest nor an owner file names it
- * @param manifest empty if it is unreadable
- * @param confirmed the newest confirmation that this backup has taken into account
+ * @param cluster the cluster that was backed up; empty if neither the manifest nor an owner file
+ *     names a cluster
+ * @param manifest the backup's manifest; empty if the manifest is unreadable
+ * @param confirmed the ID of the newest confirmed backup that this backup's manifest or
+ *     confirmation files name
  */
 public record StoredBackup(
     BackupId id,
@@ -25,10 +27,13 @@ public record StoredBackup(
     Optional<BackupManifest> manifest,
     Optional<BackupId> confirmed) {
 
-  /** How far the clock of the operator may be ahead of that of a Job. */
+  /** How far the clock of the operator may be ahead of the clock of a Job. */
   private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
-  /** Reads one directory. {@link BackupHistory} adds what other backups change about its state. */
+  /**
+   * Reads one directory. {@link BackupHistory} may later change the backup's state, depending on
+   * the other backups.
+   */
   public static StoredBackup read(StoreContents contents, BackupId id) {
     List<String> files = contents.names(id);
     return switch (BackupManifest.parse(contents.manifest(id).orElse(""))) {
