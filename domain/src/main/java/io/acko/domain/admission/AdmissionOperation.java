@@ -6,6 +6,9 @@ public enum AdmissionOperation {
   UPDATE,
   /** A size change through the scale subresource, by a user or an autoscaler. */
   SCALE,
-  /** Denied only by deletion protection, so that an invalid resource can always be deleted. */
+  /**
+   * A deletion. Only deletion protection can deny it, so validation errors never prevent a
+   * deletion.
+   */
   DELETE
 }

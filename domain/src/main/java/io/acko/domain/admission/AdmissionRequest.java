@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * A requested change to a resource, with the templates that validation needs.
  *
  * @param before the stored object; empty for a creation
- * @param after the object as it would be stored; the stored object for a deletion
- * @param templates the result of each template lookup, by name; a missing key was not looked up
+ * @param after the object as it would be stored after the change. For a deletion, this is the
+ *     stored object
+ * @param templates the result of each template lookup, by name; a template that was not looked up
+ *     has no entry
  * @param cronError why the {@link #cronExpression} is invalid, as reported by the cron parser
  */
 @PublicApi(only = {"creation", "update"})

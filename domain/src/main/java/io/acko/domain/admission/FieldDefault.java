@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
 
   /**
-   * Returns the object with the default, if it applies and the field is unset.
+   * Returns the object with the default added, if the default applies and the field is unset.
    *
    * <p>The default is not added to a stored object that has been running without it, because an
    * unrelated update would then restart the pods.

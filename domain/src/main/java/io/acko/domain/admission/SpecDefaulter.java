@@ -15,14 +15,16 @@ import java.util.stream.Stream;
 /**
  * Writes defaults into a spec during admission.
  *
- * <p>It sets only the fields whose value must not change with the operator version, such as the
- * exporter's port. It does not set the exporter image, because that default depends on when the
- * cluster was created, which admission cannot see. It also omits defaults that apply anyway when
- * the configuration is rendered or the server starts, because in the spec they would override a
- * template.
+ * <p>This class sets only the fields whose value must not change with the operator version, such as
+ * the exporter's port. It does not set the exporter image. The default image depends on when the
+ * cluster was created, and admission does not have this information.
  *
- * <p>The Go operator did write such defaults into the spec. If an update drops one of them, this
- * class restores it. Otherwise the configuration hash would change, and every pod would restart.
+ * <p>Some defaults apply anyway when the configuration is rendered or the server starts. This class
+ * does not write them into the spec, because they would then override the values of a template.
+ *
+ * <p>The Go operator did write such defaults into the spec. If an update removes such a default,
+ * this class restores the default. Otherwise the configuration hash would change, and every pod
+ * would restart.
  */
 public final class SpecDefaulter {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -31,7 +33,9 @@ public final class SpecDefaulter {
 
   private SpecDefaulter() {}
 
-  /** Returns the object with its defaults; the same object if none is missing. */
+  /**
+   * Returns the object with its defaults added. If no default is missing, the object is unchanged.
+   */
   public static JsonObject applyDefaults(AdmissionRequest request) {
     JsonObject object = request.after();
     if (SpecLimits.violation(object.map("spec")).isPresent()) {
@@ -109,8 +113,9 @@ public final class SpecDefaulter {
   }
 
   /**
-   * Returns whether the last valid spec sets no {@code cluster-name}. The stored name may then be a
-   * rename that the reconcile has rejected, and the user must be able to remove it.
+   * Returns whether the last valid spec sets no {@code cluster-name}. If the stored spec has a name
+   * in this case, the name may come from a rename that the reconcile has rejected. The user must be
+   * able to remove the name.
    */
   private static boolean runsUnnamed(JsonObject stored) {
     return stored

@@ -16,17 +16,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Limits the size of a spec, so that no rule and no policy does unbounded work. It is checked
- * before anything else reads the spec.
+ * Limits the size of a spec, so that no rule and no policy does unbounded work. The limits are
+ * checked before anything else reads the spec.
  */
 public final class SpecLimits {
-  /** The field that replaces those which could not be read. Its value names one and says why. */
+  /**
+   * The key of a marker that replaces the unreadable fields of a spec. The marker's value gives the
+   * name of one unreadable field and the reason.
+   */
   public static final String UNREADABLE = PersistedKey.UNREADABLE.key();
 
-  /** The most characters of a key, and of a string outside of {@link #LONG_TEXTS}. */
+  /**
+   * The maximum length of a key or a string, in characters. Strings in the {@link #LONG_TEXTS}
+   * fields may be longer.
+   */
   public static final int MAX_LENGTH = 4096;
 
-  /** Fields that Kubernetes gets as they are, and that may hold scripts or certificates. */
+  /**
+   * Fields that may hold scripts or certificates. The operator passes them to Kubernetes unchanged.
+   */
   public static final Set<String> LONG_TEXTS =
       Set.of("annotations", "args", "command", "env", "customRules");
 
@@ -65,7 +73,10 @@ public final class SpecLimits {
     return result;
   }
 
-  /** Returns the error of a spec that exceeds a limit, or did so before it was {@link #bounded}. */
+  /**
+   * Returns an error if the spec exceeds a limit. The error is also returned after {@link #bounded}
+   * has removed the oversized fields.
+   */
   public static Optional<ValidationFinding> violation(JsonObject spec) {
     return bounded(spec)
         .text(UNREADABLE)

@@ -103,8 +103,10 @@ public final class SpecValidator {
 
   /**
    * Returns whether the resource is being deleted. The finalizers of a terminating resource must be
-   * removable. A creation is validated even if it has a deletionTimestamp, as a copied resource
-   * may: the API server drops that field.
+   * removable.
+   *
+   * <p>A new resource can have a deletionTimestamp if it was copied from another resource. The API
+   * server drops this field, so a new resource never counts as terminating.
    */
   private static boolean isTerminating(AdmissionRequest request) {
     return request.operation() != AdmissionOperation.CREATE

@@ -26,7 +26,7 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
   /**
    * Validates the spec, both on its own and as an update of the specs in the status.
    *
-   * @param unusedRacks the IDs of the racks whose storage no server has used
+   * @param unusedRacks the IDs of the racks whose storage has never been used by a server
    */
   public static ValidatedSpec of(ClusterResource resource, Set<Integer> unusedRacks) {
     Optional<ValidationFinding> tooLarge = SpecLimits.violation(resource.rawSpec());
@@ -39,7 +39,7 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
     ClusterStatus status = resource.status();
     Optional<ValidationInput> lastValid = earlier(resource, status.lastValidSpec());
     // Compare with the applied spec if possible. The last valid spec may request a PVC size that
-    // was never granted, and the user must be able to revert that.
+    // was never granted, and the user must be able to revert the size.
     Optional<ValidationInput> running =
         status.appliedSpec().isPresent() && status.acceptedSpec().isPresent()
             ? earlier(resource, status.appliedSpec())
@@ -79,7 +79,8 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
     if (finding.severity() != Severity.ERROR_UNLESS_RUNNING) {
       return false;
     }
-    // Both sides are effective specs, because a message also names the template of a value.
+    // Compare two effective specs. Otherwise the messages could differ, because a message
+    // mentions the template from which a value comes.
     ValidationInput after =
         ValidationInputFactory.ofEffectiveSpec(resource.names(), resource.spec().document());
     ValidationRatchet ratchet =
@@ -95,8 +96,7 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
   }
 
   /**
-   * Returns the errors that stop a reconcile. They are the ones that the webhook would have
-   * reported.
+   * Returns the errors that stop a reconcile. The webhook would have reported the same errors.
    *
    * @param running whether the cluster has pods. If it does, findings of severity {@code
    *     ERROR_UNLESS_RUNNING} do not stop the reconcile

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Creates the validation input for any document, however malformed. */
+/** Creates the validation input for any document, even if the document is malformed. */
 final class ValidationInputFactory {
   private static final ClusterSpec NO_CLUSTER = ClusterSpec.read(JsonObject.EMPTY);
 
@@ -52,9 +52,12 @@ final class ValidationInputFactory {
   }
 
   /**
-   * Returns the racks whose storage no server has used, and may therefore still change. Admission
-   * cannot see PVCs, so it relies on the status. The reconcile repeats the rules with the real
-   * PVCs. If the reconcile then rejects the spec, admission must allow the user to revert it.
+   * Returns the racks whose storage has never been used by a server. The user may still change the
+   * storage of these racks.
+   *
+   * <p>Admission cannot see PVCs, so it relies on the status. The reconcile repeats the rules with
+   * the real PVCs. If the reconcile then rejects the spec, admission must allow the user to revert
+   * the change.
    */
   private static Set<Integer> unusedRacks(ValidationInput stored) {
     JsonObject status = stored.object().map("status");
@@ -123,7 +126,9 @@ final class ValidationInputFactory {
         Set.of());
   }
 
-  /** Returns the names for both sides of an admission request. */
+  /**
+   * Returns the object names with which both the stored and the requested resource are validated.
+   */
   static ObjectNames names(AdmissionRequest request) {
     ClusterKey key = names(request.after()).cluster();
     JsonObject before = request.before().orElse(JsonObject.EMPTY);

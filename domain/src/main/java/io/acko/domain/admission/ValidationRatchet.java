@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Downgrades an error to a warning if the stored object already has it (validation ratcheting).
+ * Downgrades an error to a warning if the stored object already has the same error (validation
+ * ratcheting).
  *
  * <p>Otherwise a rule that is newer than a resource would block every update, even the removal of a
  * finalizer. List items are identified by name, so they may be reordered.
@@ -33,7 +34,10 @@ record ValidationRatchet(Set<Key> stored) {
     return new ValidationRatchet(stored);
   }
 
-  /** Returns the finding, as a warning if the stored object has it too. */
+  /**
+   * Turns an error into a warning if the stored object has the same error. Returns any other
+   * finding unchanged.
+   */
   ValidationFinding apply(ValidationFinding finding, JsonObject object) {
     return finding.severity().isError() && stored.contains(Key.of(finding, object))
         ? finding

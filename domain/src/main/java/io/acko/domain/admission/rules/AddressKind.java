@@ -4,7 +4,8 @@ import java.util.regex.Pattern;
 
 /**
  * Classifies an address in {@code aerospike.conf}. All pods of a rack share that file, so
- * validation must know whether an address is the same for every pod or resolves to each pod's own.
+ * validation must know whether an address is the same for every pod or resolves to a different
+ * address in each pod.
  */
 enum AddressKind {
   /** All addresses of the pod. */
@@ -15,14 +16,14 @@ enum AddressKind {
   PER_POD,
   /** An IP address, which is the same for every pod. */
   FIXED_IP,
-  /** A host name, or an interface that a pod does not have. */
+  /** A host name, or the name of a network interface that does not exist in a pod. */
   FIXED_NAME;
 
   private static final Pattern LOCAL = Pattern.compile("local|localhost|lo|127(\\.\\d+){3}|::1");
   private static final Pattern IP = Pattern.compile("\\d+(\\.\\d+){3}|(\\p{XDigit}*:){2}.*");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\bMY_[A-Z_]+\\b");
 
-  /** The interface that the container runtime creates, and those that Multus adds. */
+  /** The interface that the container runtime creates, and the interfaces that Multus adds. */
   private static final Pattern POD_INTERFACE = Pattern.compile("eth0|net\\d+");
 
   /** Any name without a domain, optionally with a VLAN number. */

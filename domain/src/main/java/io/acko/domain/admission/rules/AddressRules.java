@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that the addresses in the Aerospike configuration can be right for every pod that uses it.
- * A configuration copied from a single machine often has addresses of that machine.
+ * Checks that the addresses in the Aerospike configuration can work for all pods that share the
+ * configuration. A configuration copied from a single machine often has addresses of that machine.
  */
 final class AddressRules {
   private static final String NETWORK = "spec.aerospikeConfig.network.";
@@ -19,7 +19,10 @@ final class AddressRules {
   private static final String OWN_ADDRESS =
       "remove it, and select each pod's own address with spec.aerospikeNetworkPolicy.";
 
-  /** Each address is compared with those of all racks, so a huge list would take too long. */
+  /**
+   * How many addresses of one setting are checked. Each address is compared with the addresses of
+   * all racks, so checking a huge list would take too long.
+   */
   private static final int MAX_ADDRESSES = 16;
 
   static final List<ValidationRule> ALL =
@@ -90,8 +93,9 @@ final class AddressRules {
     }
 
     /**
-     * Returns whether the address may not belong to the pod, so that the server could not bind it.
-     * A single pod on the host network may bind any address of its Kubernetes node.
+     * Returns whether the address might not belong to the pod. The server could not bind such an
+     * address. On the host network, a fixed address is accepted if only one pod uses it, because a
+     * pod there can bind any address of its Kubernetes node.
      */
     boolean isForeign() {
       boolean hostNetwork = rack.input().cluster().pod().hostNetwork();
@@ -146,8 +150,8 @@ final class AddressRules {
 
   /**
    * Reports a server that does not listen on localhost because of {@code disable-localhost}. That
-   * setting only stops the server from adding 127.0.0.1 to the configured addresses, so it is
-   * harmless if those include localhost.
+   * setting only stops the server from adding 127.0.0.1 to the configured addresses. The setting is
+   * harmless if the configured addresses already include localhost.
    */
   private static Stream<RuleMatch> localhostDisabled(RackStorageLayout rack) {
     List<AddressKind> bound = listeners(rack, SERVICE).map(Listener::kind).toList();
@@ -174,7 +178,10 @@ final class AddressRules {
         .map(rack::match);
   }
 
-  /** Counts the pods of all racks that have this address, and the same value of a port setting. */
+  /**
+   * Counts the pods, in all racks, that have both this address and the same value of {@code
+   * portSetting} as the given rack.
+   */
   private static int podsWith(
       RackStorageLayout rack, String section, ConfigValue address, String portSetting) {
     List<String> sections = List.of("network", section);

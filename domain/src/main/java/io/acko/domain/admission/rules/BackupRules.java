@@ -25,7 +25,7 @@ final class BackupRules {
       Pattern.compile("https?://[A-Za-z0-9\\[][A-Za-z0-9._:\\[\\]-]*(/[A-Za-z0-9._/-]*)?");
   private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
-  /** The name is used as a label value. */
+  /** The longest name of a backup or restore. The name must fit into a label value. */
   private static final int MAX_NAME_LENGTH = 63;
 
   /** A schedule appends a dash and twelve digits to name its backups. */
@@ -239,7 +239,10 @@ final class BackupRules {
         .select(input.kind() == ValidatedResourceKind.CLUSTER ? "bootstrap.job" : "job");
   }
 
-  /** Returns the locations that are set or required. */
+  /**
+   * Returns the fields that specify where backups are stored. A required field is returned even if
+   * it is not set.
+   */
   private static Stream<SpecField> locations(ValidationInput input) {
     return switch (input.kind()) {
       case CLUSTER ->
@@ -262,8 +265,8 @@ final class BackupRules {
   }
 
   /**
-   * Reports a change of an immutable field. The CRDs have the same rule in CEL, so it also holds
-   * without the webhook.
+   * Reports a change of an immutable field. The CRDs have the same rule in CEL, so the rule is also
+   * enforced without the webhook.
    */
   private static Stream<RuleMatch> changed(ValidationInput input) {
     return input.before().stream()
@@ -279,7 +282,10 @@ final class BackupRules {
         .map(path -> RuleMatch.missing(path, input.kind().text()));
   }
 
-  /** Returns the fields that say which data is meant. How the store is accessed may change. */
+  /**
+   * Returns the immutable fields, which identify the cluster and the backup data. The settings for
+   * access to the store, such as credentials, may change.
+   */
   private static Stream<SpecField> fixedFields(ValidationInput input) {
     Stream<SpecField> location =
         locations(input)

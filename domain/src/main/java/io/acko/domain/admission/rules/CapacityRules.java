@@ -19,14 +19,17 @@ import java.util.stream.Stream;
 /**
  * Checks that the configured data sizes fit the volumes and the memory limit.
  *
- * <p>A server starts even if they do not, because files are sparse and memory is allocated on first
- * write. It fails later, when the data has grown.
+ * <p>A server starts even if the sizes do not fit, because files are sparse and memory is allocated
+ * on first write. The server fails later, when the data has grown.
  */
 final class CapacityRules {
   static final String MEMORY = "spec.podSpec.aerospikeContainer.resources.limits.memory";
   private static final BigDecimal MEBIBYTE = BigDecimal.TWO.pow(20);
 
-  /** The primary index, queues and threads rarely need less than 20% of the memory. */
+  /**
+   * The share of the memory limit that data may use without a warning. The primary index, queues
+   * and threads usually need at least 20% of the memory.
+   */
   private static final BigDecimal MAX_DATA_FRACTION = new BigDecimal("0.8");
 
   private static final BigDecimal IDLE_USE =
@@ -124,8 +127,8 @@ final class CapacityRules {
   }
 
   /**
-   * Returns a memory limit in bytes. The result is empty for 0, which means no limit, and for the
-   * mistaken suffix {@code m}, which another rule reports.
+   * Returns a memory limit in bytes. The result is empty for 0, which means no limit. It is also
+   * empty for a value with the mistaken suffix {@code m}, which another rule reports.
    */
   private static Optional<BigDecimal> bytes(SpecField limit) {
     if (ResourceRules.isInMillibytes(limit)) {

@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Detects updates that would separate a running cluster from its data, or split it. */
+/** Detects updates that would separate a running cluster from its data, or split the cluster. */
 final class DataSafetyUpdateRules {
   private static final String CONFIG = "spec.aerospikeConfig.";
 
@@ -69,7 +69,7 @@ final class DataSafetyUpdateRules {
 
   /**
    * Returns the rack as it was before the update. For a new rack it returns one of the existing
-   * racks, because the new pods must be able to join those.
+   * racks, because the new pods must be able to join the pods of the existing racks.
    */
   private static Optional<RackStorageLayout> predecessor(
       Map<Integer, RackStorageLayout> then, int rack) {
@@ -85,8 +85,8 @@ final class DataSafetyUpdateRules {
   }
 
   /**
-   * Reports a change of {@code cluster-name}. Setting the name that the Aerospike nodes already
-   * report is allowed, because that only reverts a rename that was never applied.
+   * Reports a change of {@code cluster-name}. The user may set the name that the Aerospike nodes
+   * already report. Such an update only reverts a rename that was never applied.
    */
   private static Stream<RuleMatch> renamed(ValidationInput before, ValidationInput after) {
     List<Optional<String>> reported =
@@ -195,7 +195,10 @@ final class DataSafetyUpdateRules {
                 LinkedHashMap::new));
   }
 
-  /** No StatefulSet can have been created if one of its PVCs has an invalid size. */
+  /**
+   * Returns whether a StatefulSet with these PVC templates can exist. A StatefulSet cannot be
+   * created if a template has an invalid size.
+   */
   private static boolean wereCreated(Map<String, VolumeSource.PvcTemplate> claims) {
     return claims.values().stream().allMatch(claim -> PvcRules.isSize(claim.size()));
   }
@@ -238,8 +241,8 @@ final class DataSafetyUpdateRules {
   }
 
   /**
-   * Describes each PVC whose size is reduced. A smaller size is admitted, because it may take back
-   * an expansion that has failed.
+   * Describes each PVC whose size is reduced. A smaller size is admitted, because the user may be
+   * reverting a failed volume expansion.
    */
   private static Map<String, String> reductions(
       Map<String, VolumeSource.PvcTemplate> before, Map<String, VolumeSource.PvcTemplate> after) {

@@ -38,8 +38,9 @@ final class DowngradeRules {
   private DowngradeRules() {}
 
   /**
-   * Compares with the image of the last completed change, so that an upgrade that fails can be
-   * reverted.
+   * Reports a downgrade to an earlier minor version that the user has not allowed. The new image is
+   * compared with the image of the last completed change, so that the user can revert a failed
+   * upgrade.
    */
   private static Optional<RuleMatch> notAllowed(ValidationInput before, ValidationInput after) {
     String stored = before.cluster().image();

@@ -24,7 +24,10 @@ final class DuplicateFinder {
     return repeated.stream();
   }
 
-  /** Returns the {@code name} field of each item whose value occurred in an earlier item. */
+  /**
+   * Reads the field with the given name from each item. Returns the fields that repeat the value of
+   * an earlier item.
+   */
   static Stream<SpecField> ofTexts(Stream<SpecField> items, String name) {
     return of(items.map(item -> item.at(name)), field -> field.text().stream());
   }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks the settings that decide how safe acknowledged writes are, also when a pod is lost. */
+/**
+ * Checks the settings that affect the durability of acknowledged writes, for example when a pod is
+ * lost.
+ */
 final class DurabilityRules {
   private static final String NAMESPACES = "spec.aerospikeConfig.namespaces";
   private static final String MIN_CLUSTER_SIZE = "spec.aerospikeConfig.service.min-cluster-size";
@@ -95,8 +98,8 @@ final class DurabilityRules {
   }
 
   /**
-   * Returns the {@code min-cluster-size} that would protect the stored records, if the spec needs
-   * that setting and lacks it.
+   * Returns the {@code min-cluster-size} that would protect the stored records. The result is empty
+   * if the spec already sets a minimum, or if no minimum is needed.
    */
   private static Stream<Integer> missingMinimum(ValidationInput input) {
     ClusterSpec spec = input.cluster();

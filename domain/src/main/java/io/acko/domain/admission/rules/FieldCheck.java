@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record FieldCheck(
     Function<SpecField, Stream<RuleMatch>> check, Predicate<ClusterSpec> condition) {
 
-  /** Reports the field if it matches, even if it is absent. */
+  /** Reports the field if the predicate matches. An absent field is tested too. */
   public static FieldCheck ifField(Predicate<SpecField> matches) {
     return of(field -> Stream.of(field).filter(matches).map(SpecField::invalid));
   }
@@ -35,7 +35,7 @@ public record FieldCheck(
     return ifField(SpecField::isTrue);
   }
 
-  /** Reports a non-empty scalar that matches. */
+  /** Reports a non-empty scalar that matches the predicate. */
   public static FieldCheck ifText(Predicate<String> matches) {
     return ifField(field -> field.text().filter(matches).isPresent());
   }
@@ -45,7 +45,7 @@ public record FieldCheck(
     return ifMissingOr(_ -> false);
   }
 
-  /** Reports a required scalar that is absent, is empty or matches. */
+  /** Reports a required scalar that is absent, is empty or matches the predicate. */
   public static FieldCheck ifMissingOr(Predicate<String> matches) {
     return of(
         field -> {
@@ -73,12 +73,12 @@ public record FieldCheck(
     return ifText(text -> ApiEnum.parse(constants, text).isEmpty());
   }
 
-  /** Reports a field that is set to anything but an integer of at least {@code min}. */
+  /** Reports a field that is set, but is not an integer of at least {@code min}. */
   public static FieldCheck ifNotAtLeast(int min) {
     return ifField(field -> field.isPresent() && !field.isInRange(min, Integer.MAX_VALUE));
   }
 
-  /** Reports a field that is set to anything but a positive duration. */
+  /** Reports a field that is set, but is not a positive duration. */
   static FieldCheck ifNotDuration() {
     return ifField(
         field ->

@@ -79,8 +79,8 @@ final class HibernationRules {
 
   /**
    * Returns the annotation {@code acko.io/allow-data-loss} as the operator will read it after the
-   * update. A resource that is validated from a file has no generation, so only the namespaces in
-   * the annotation can be checked.
+   * update. A resource that is validated from a file has no generation, so its change ID cannot be
+   * computed. In this case, only the namespaces in the annotation are checked.
    */
   private static DataLossOverride override(ValidationInput before, ValidationInput after) {
     String value = DataLossOverride.valueIn(after.object());
@@ -101,8 +101,8 @@ final class HibernationRules {
 
   /**
    * Reports that hibernation would lose the system metadata, such as index definitions. A cluster
-   * without persistent records is not reported: it resumes empty, which the user must accept
-   * anyway.
+   * without persistent records is not reported. Such a cluster resumes without any records, so the
+   * user has to accept a data loss anyway.
    */
   private static Stream<RuleMatch> lostMetadata(ValidationInput input) {
     ClusterSpec spec = input.cluster();

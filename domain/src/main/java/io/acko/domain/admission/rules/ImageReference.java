@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A parsed image reference. The registry's port is never taken for a tag, nor its name for an
- * edition.
+ * A parsed image reference. The registry part is ignored, so that its port is not mistaken for a
+ * tag and its host name is not mistaken for an Aerospike edition.
  *
  * @param name the last segment of the repository path
  */

@@ -70,7 +70,7 @@ final class LabelRules {
     return KubernetesNameFormat.LABEL_KEY.rejects(key);
   }
 
-  /** Reports the user's pod labels that the operator sets to another value. */
+  /** Reports each pod label for which the user and the operator set different values. */
   private static Stream<RuleMatch> conflictingPodLabels(
       ValidationInput input, Predicate<String> keys) {
     Map<String, String> own = input.names().labels();

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * Warns about the server setting {@code cgroup-mem-tracking}, which makes the server take the
  * container's memory limit into account.
  *
- * <p>The operator does not enable the setting itself. With it, the server counts the page cache as
- * used memory, and may stop writes although that memory can be reclaimed.
+ * <p>The operator does not enable the setting itself. When the setting is on, the server counts the
+ * page cache as used memory. The server may then stop writes although the page cache could be
+ * freed.
  */
 final class MemoryTrackingRules {
   private static final String TRACKING = "cgroup-mem-tracking";

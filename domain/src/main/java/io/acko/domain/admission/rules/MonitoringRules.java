@@ -22,8 +22,9 @@ final class MonitoringRules {
   private static final List<String> LISTENERS = List.of("service", "fabric", "heartbeat", "admin");
 
   /**
-   * The labels that the exporter sets (1.16.1 to 1.34.0). With one of the first four, every scrape
-   * fails or crashes the exporter. With another, it drops the metrics that have that label.
+   * The labels that the exporter sets (1.16.1 to 1.34.0). If the user also sets one of the first
+   * four labels, every scrape fails or crashes the exporter. If the user sets any other label in
+   * this list, the exporter drops the metrics that already have the label.
    */
   private static final Set<String> EXPORTER_LABELS =
       Set.of(

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks that the pods, and the replicas of each record, are really spread as the racks and
- * scheduling settings lead the user to expect.
+ * Checks how the pods and the replicas of each record are spread. The user may expect more
+ * protection from the racks and scheduling settings than they really give.
  */
 final class PlacementRules {
   private static final String PLACEMENT = "spec.rackConfig.replicaPlacement";

@@ -24,7 +24,7 @@ final class PodCountChecks {
         field -> field.isPresent() && !isQuotedNumber(field) && valid(field, min).isEmpty());
   }
 
-  /** Returns whether the field is a string of digits, which has a rule of its own. */
+  /** Returns whether the field is a string of digits. A separate rule reports such a value. */
   static boolean isQuotedNumber(SpecField field) {
     return field.value() instanceof JsonString && field.value().asInteger().isPresent();
   }

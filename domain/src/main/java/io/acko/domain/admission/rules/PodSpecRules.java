@@ -16,7 +16,10 @@ final class PodSpecRules {
   private static final String HOST_DNS = "ClusterFirstWithHostNet";
   private static final Set<String> DNS_POLICIES = Set.of(HOST_DNS, "ClusterFirst", "Default");
 
-  /** The server has to flush its data between SIGTERM and SIGKILL. */
+  /**
+   * A shorter grace period causes a warning, because the server has to flush its data between
+   * SIGTERM and SIGKILL.
+   */
   private static final int MIN_GRACE_SECONDS = 30;
 
   static final List<ValidationRule> ALL =

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * Checks the settings that must be equal in all racks.
  *
- * <p>Racks that cannot find each other form two clusters behind one Service. Clients write to both,
- * and the writes to one of them are eventually lost.
+ * <p>Racks that cannot find each other form two clusters behind one Service. Clients write to both
+ * clusters, and the writes to one cluster are eventually lost.
  */
 final class RackConsistencyRules {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -63,7 +63,10 @@ final class RackConsistencyRules {
         .distinct();
   }
 
-  /** Skips invalid values, which another rule reports. */
+  /**
+   * Reports a setting that differs between two racks. Invalid values are skipped, because another
+   * rule reports them.
+   */
   private static Optional<RuleMatch> difference(
       RackStorageLayout first, RackStorageLayout rack, List<String> sections, String name) {
     Optional<ConfigValue> one = first.entry(sections, name).filter(first::isValid);

@@ -24,7 +24,7 @@ record RackStorageLayout(
     ValidationInput input, int rack, ParsedConfigSection root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
-  /** A file, device or directory, with the path of the field that names it. */
+  /** A file, device or directory, with the path of the spec field in which it is configured. */
   record DataPath(String path, String name) {
     RuleMatch match(Object... more) {
       return RuleMatch.of(path, JsonValue.of(name), more);
@@ -43,7 +43,10 @@ record RackStorageLayout(
                     subject.cluster().storageOf(subject.cluster().racks().get(i))));
   }
 
-  /** Adapts a check of one rack. Racks that share a setting report it once. */
+  /**
+   * Returns a function that runs the check on every rack. If several racks share an invalid
+   * setting, the setting is reported once.
+   */
   static Function<ValidationInput, Stream<RuleMatch>> each(
       Function<RackStorageLayout, Stream<RuleMatch>> check) {
     return input -> of(input).flatMap(check).distinct();
@@ -59,7 +62,10 @@ record RackStorageLayout(
     return input.cluster().rackSizes().get(rack);
   }
 
-  /** Returns whether the volumes are known; a template that was not found may add one. */
+  /**
+   * Returns whether the volumes are known. They are unknown if the spec lists no volumes and its
+   * template was not found, because the template may add a volume.
+   */
   boolean isKnown() {
     return !storage.volumes().isEmpty() || input.isComplete();
   }
@@ -98,7 +104,10 @@ record RackStorageLayout(
     return at.flatMap(stanza -> stanza.entry(name));
   }
 
-  /** Returns whether the value is valid. An invalid one was never in use, so it may be changed. */
+  /**
+   * Returns whether the value is valid. An invalid value was never in use, so the user may change
+   * it.
+   */
   boolean isValid(ConfigValue entry) {
     return ValidationFinding.errors(input.configFindings()).stream()
         .noneMatch(one -> one.path().equals(path(entry.path())));

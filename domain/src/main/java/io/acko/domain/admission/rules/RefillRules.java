@@ -41,7 +41,10 @@ final class RefillRules {
 
   private RefillRules() {}
 
-  /** Returns the rules for a field that requests a refill with this value. */
+  /**
+   * Returns the rules that apply when the field at {@code path} is set to {@code value}, and so
+   * requests a refill.
+   */
   private static Stream<ValidationRule> requirements(
       String id, String path, String value, Predicate<ValidationInput> applies) {
     Function<ValidationInput, Stream<SpecField>> requests =
@@ -86,9 +89,9 @@ final class RefillRules {
   }
 
   /**
-   * Returns whether the update changes the on-demand operation. Only then is the operation
-   * validated, because it stays in the spec after it has ended. While it runs, the operator counts
-   * the replicas again before each restart.
+   * Returns whether the update changes the on-demand operation. An operation stays in the spec
+   * after it has ended, so it is validated only when it changes. While the operation runs, the
+   * operator counts the replicas again before each restart.
    */
   private static boolean changesOperation(ValidationInput input) {
     Optional<ValidationInput> before = input.before();

@@ -50,8 +50,8 @@ public final class RuleCatalog {
           .toList();
 
   /**
-   * The update rules that also compare with the last applied spec, because they protect state in
-   * running servers, PVCs and StatefulSets.
+   * The IDs of the update rules that also compare the spec with the last applied spec. These rules
+   * protect state in running servers, PVCs and StatefulSets.
    */
   private static final Set<String> CHECKED_AGAINST_APPLIED_SPEC =
       Set.of(

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks that the paths in the Aerospike configuration exist in the pod and belong to it alone. */
+/**
+ * Checks that the paths in the Aerospike configuration exist in the pod and are not shared with
+ * other pods.
+ */
 final class ServerPathRules {
   private static final String CONFIG = "spec.aerospikeConfig.";
 
@@ -68,7 +71,7 @@ final class ServerPathRules {
 
   /**
    * Reports files whose directory would not exist. The server creates no directory, and the
-   * operator creates them only on volumes.
+   * operator creates directories only on volumes.
    */
   private static Stream<RuleMatch> missingDirectories(RackStorageLayout rack) {
     if (!rack.isKnown()) {
@@ -167,7 +170,10 @@ final class ServerPathRules {
     return rack.root().stanzas("logging").stream().flatMap(all -> all.stanzas(type).stream());
   }
 
-  /** The server's working directory is the root directory. */
+  /**
+   * Returns the directory of a file. A file name without a directory is in the root directory,
+   * which is the server's working directory.
+   */
   private static String parent(String file) {
     int slash = file.lastIndexOf('/');
     return slash <= 0 ? "/" : trimmed(file.substring(0, slash));

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 final class ServerProcessRules {
   private static final String SERVICE = "spec.aerospikeConfig.service.";
 
-  /** The start script of the server container raises the limit of open files to this at most. */
+  /**
+   * The highest value to which the start script of the server container raises the limit of open
+   * files.
+   */
   private static final BigInteger MAX_OPEN_FILES = BigInteger.valueOf(1_048_576);
 
   static final List<ValidationRule> ALL =
@@ -97,9 +100,9 @@ final class ServerProcessRules {
   }
 
   /**
-   * Returns whether the server can pin itself to CPUs. For that it assigns the interrupts of its
-   * network interface to CPUs by writing to /proc/irq, so it needs a privileged container and a
-   * named interface.
+   * Returns whether the server can pin itself to CPUs. When pinning, the server assigns the
+   * interrupts of its network interface to CPUs by writing to /proc/irq. The container must
+   * therefore be privileged, and the service address must be the name of an interface.
    */
   private static boolean canPin(RackStorageLayout rack) {
     PodSettings pod = rack.input().cluster().pod();

@@ -26,7 +26,7 @@ public record SpecField(String path, JsonValue value) {
   }
 
   /**
-   * Returns the parts at dotted paths below this one, such as {@code users[*].name}. {@code [*]}
+   * Returns the nested fields at the given dotted paths, such as {@code users[*].name}. {@code [*]}
    * selects every item of a list.
    */
   public Stream<SpecField> select(String... paths) {
@@ -49,14 +49,14 @@ public record SpecField(String path, JsonValue value) {
     return value.asInteger().filter(number -> number >= min && number <= max).isPresent();
   }
 
-  /** Returns the items of this list; none if it is not a list. */
+  /** Returns the items of this list; empty if the field is not a list. */
   public Stream<SpecField> items() {
     List<JsonValue> items = value.asList().items();
     return IntStream.range(0, items.size())
         .mapToObj(i -> new SpecField(FieldPath.item(path, i), items.get(i)));
   }
 
-  /** Returns the entries of this map; none if it is not a map. */
+  /** Returns the entries of this map; empty if the field is not a map. */
   public Stream<SpecField> entries() {
     return value.asMap().entries().entrySet().stream()
         .map(entry -> new SpecField(FieldPath.entry(path, entry.getKey()), entry.getValue()));

@@ -65,7 +65,7 @@ final class StorageChangeRules {
   /**
    * The change of one rack.
    *
-   * @param before the spec with which its volumes were written
+   * @param before the spec with which the rack's volumes were written
    */
   private record Change(ClusterSpec before, ValidationInput after, Rack rack) {
     List<NamespaceStorage> then() {
@@ -80,7 +80,7 @@ final class StorageChangeRules {
       return after.cluster().rackOr(rack);
     }
 
-    /** Returns the new storage of a namespace, unless it was removed. */
+    /** Returns the new storage of a namespace; empty if the update removes the namespace. */
     Stream<NamespaceStorage> next(NamespaceStorage old) {
       return now().stream().filter(one -> one.name().equals(old.name()));
     }
@@ -105,9 +105,11 @@ final class StorageChangeRules {
   }
 
   /**
-   * Returns the spec with which the volumes were written. It prefers the applied spec in the
-   * status, so that a change that was never applied can be reverted. It skips an applied spec that
-   * lacks the volumes of its template, as the Go operator records it.
+   * Returns the spec with which the volumes were written. This is normally the applied spec in the
+   * status, so that the user can revert a change that was never applied.
+   *
+   * <p>The Go operator records an applied spec without the volumes that come from a template. In
+   * this case, or if there is no applied spec, the stored spec is returned.
    */
   private static Optional<ClusterSpec> written(ValidationInput stored) {
     JsonObject status = stored.object().map("status");
@@ -119,8 +121,8 @@ final class StorageChangeRules {
   }
 
   /**
-   * Reports a namespace that would use the data file of another namespace. The header of a file
-   * names its namespace.
+   * Reports a namespace that would use the data file of another namespace. The header of a data
+   * file contains the name of its namespace.
    */
   private static Stream<RuleMatch> reused(Change change) {
     return change.then().stream()
@@ -150,8 +152,10 @@ final class StorageChangeRules {
   }
 
   /**
-   * Reports a namespace that keeps some of its data files and drops others. Each start writes a new
-   * signature to all files, and requires the previous ones to match.
+   * Reports a namespace that keeps some of its data files and drops others. At each start, the
+   * server checks that all files have the same signature, and then writes a new signature to them.
+   * A dropped file keeps the old signature, so the server would not start if the file were added
+   * again.
    */
   private static Stream<RuleMatch> partlyRemoved(Change change) {
     return change.then().stream()

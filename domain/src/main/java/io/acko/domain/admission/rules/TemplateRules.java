@@ -87,8 +87,8 @@ final class TemplateRules {
   }
 
   /**
-   * The operator has no RBAC permission to read StorageClasses; the Go operator hangs on that read
-   * (F093).
+   * Reports that the binding mode of the storage class is not checked. This operator has no RBAC
+   * permission to read StorageClasses. The Go operator tries to read them, and hangs (F093).
    */
   private static Stream<RuleMatch> uncheckedClass(SpecField storage) {
     return storage

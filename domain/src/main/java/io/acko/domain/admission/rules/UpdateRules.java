@@ -55,7 +55,10 @@ final class UpdateRules {
 
   private UpdateRules() {}
 
-  /** Adapts a check that compares two states. It reports nothing for a new resource. */
+  /**
+   * Returns a function that runs the check on the stored and the requested state. The function
+   * reports nothing for a new resource.
+   */
   static Function<ValidationInput, Stream<RuleMatch>> of(
       BiFunction<ValidationInput, ValidationInput, Stream<RuleMatch>> check) {
     return after -> after.before().stream().flatMap(before -> check.apply(before, after));
@@ -127,7 +130,10 @@ final class UpdateRules {
         : Stream.of(RuleMatch.missing("spec.rackConfig", has ? "added" : "removed"));
   }
 
-  /** Reads the JSON, so that a malformed stored value can be corrected to either policy. */
+  /**
+   * Reports a change of {@code podManagementPolicy}. The stored value is read from the JSON instead
+   * of the typed spec, so that the user can replace a malformed value with any valid policy.
+   */
   private static Stream<RuleMatch> podManagement(ValidationInput before, ValidationInput after) {
     String then = before.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");
     String now = after.spec().at("podSpec", "podManagementPolicy").text().orElse("Parallel");

@@ -17,14 +17,15 @@ import java.util.stream.Stream;
  *
  * @param object the whole object
  * @param effective the object with the template's values in its unset fields
- * @param cluster the typed effective spec; empty for other kinds
+ * @param cluster the typed effective spec; empty if the resource is not a cluster
  * @param template the result of looking up the referenced template
  * @param configuration the parsed Aerospike configuration of each rack
  * @param configFindings the findings for these configurations
  * @param cronError why the cron expression of a schedule is invalid
- * @param before the stored state; empty for a new resource, and when the stored state itself is
- *     validated
- * @param unusedRacks the IDs of the racks whose storage no server has used, so that it may change
+ * @param before the stored state. It is empty for a new resource. It is also empty if this input is
+ *     itself the stored state
+ * @param unusedRacks the IDs of the racks whose storage has never been used by a server. The user
+ *     may still change the storage of these racks
  */
 public record ValidationInput(
     ValidatedResourceKind kind,
@@ -87,7 +88,7 @@ public record ValidationInput(
     return spec().at("rackConfig", "racks").items();
   }
 
-  /** Returns the storage sections of the cluster and of each rack that has its own. */
+  /** Returns the storage sections of the cluster and of each rack that defines storage. */
   public Stream<SpecField> storages() {
     return Stream.concat(
         spec().at("storage").ifPresent(), racks().flatMap(rack -> rack.at("storage").ifPresent()));

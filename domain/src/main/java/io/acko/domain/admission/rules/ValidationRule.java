@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 /**
  * A validation rule.
  *
- * @param kinds the kinds of resource that it applies to
- * @param check accepts any document; reports nothing for a malformed one that another rule rejects
+ * @param kinds the kinds of resource that the rule applies to
+ * @param check the function that returns the findings. It accepts any document. If another rule
+ *     rejects a document as malformed, the function reports nothing
  */
 public record ValidationRule(
     RuleDescriptor text,
@@ -60,13 +61,13 @@ public record ValidationRule(
     return ofClusters(RuleDescriptor.warning(id, path, message, fix), check);
   }
 
-  /** Creates a rule for clusters that rejects the field at its path. */
+  /** Creates a rule for clusters that rejects the field at {@code path}. */
   public static ValidationRule error(
       String id, String path, String message, String fix, FieldCheck check) {
     return error(id, path, message, fix, check.at(belowSpec(path)));
   }
 
-  /** Creates a rule for clusters that warns about the field at its path. */
+  /** Creates a rule for clusters that warns about the field at {@code path}. */
   public static ValidationRule warning(
       String id, String path, String message, String fix, FieldCheck check) {
     return warning(id, path, message, fix, check.at(belowSpec(path)));
@@ -79,7 +80,10 @@ public record ValidationRule(
     return path.substring("spec.".length());
   }
 
-  /** Creates a rule for clusters that selects its findings, by id, from another validator's. */
+  /**
+   * Creates a rule for clusters from another validator. The rule reports the validator's findings
+   * that have the rule's ID.
+   */
   public static ValidationRule selecting(
       RuleDescriptor text, Function<ValidationInput, List<ValidationFinding>> validator) {
     return new ValidationRule(
@@ -110,24 +114,24 @@ public record ValidationRule(
                             .withValue(match.value())));
   }
 
-  /** Returns this rule for both clusters and templates. */
+  /** Returns a copy of this rule that applies to both clusters and templates. */
   public ValidationRule forClustersAndTemplates() {
     return forKinds(ValidatedResourceKind.CLUSTER, ValidatedResourceKind.TEMPLATE);
   }
 
-  /** Returns this rule for exactly these kinds. */
+  /** Returns a copy of this rule that applies to exactly these kinds. */
   ValidationRule forKinds(ValidatedResourceKind first, ValidatedResourceKind... others) {
     return new ValidationRule(text, EnumSet.of(first, others), check);
   }
 
-  /** Returns this rule for its kinds, and for backups, restores and schedules. */
+  /** Returns a copy of this rule that also applies to backups, restores and schedules. */
   ValidationRule alsoForBackups() {
     EnumSet<ValidatedResourceKind> all = EnumSet.copyOf(kinds);
     Stream.of(BackupKind.values()).map(ValidatedResourceKind::of).forEach(all::add);
     return new ValidationRule(text, all, check);
   }
 
-  /** Returns this rule for templates only. */
+  /** Returns a copy of this rule that applies to templates only. */
   public ValidationRule forTemplates() {
     return forKinds(ValidatedResourceKind.TEMPLATE);
   }

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /**
  * A section of {@code aerospike.conf}.
  *
- * @param label the tokens before the brace: a type such as {@code memory}, a user-defined name, or
- *     none
+ * @param label the tokens before the brace: a type such as {@code memory} or a user-defined name.
+ *     The list is empty for a section without a label
  */
 public record ConfBlock(String name, List<String> label, List<ConfItem> items) implements ConfItem {
 
@@ -33,7 +33,8 @@ public record ConfBlock(String name, List<String> label, List<ConfItem> items) i
   }
 
   /**
-   * Returns the values of the last setting with this name, which is the one that the server uses.
+   * Returns the values of the last setting with this name. If a setting is repeated, the server
+   * uses the last occurrence.
    */
   public Optional<List<String>> values(String key) {
     return settings(key).map(ConfSetting::values).reduce((_, last) -> last);

@@ -25,7 +25,10 @@ public record ConfFile(List<ConfItem> items) {
     return blocks(items, name).toList();
   }
 
-  /** Returns this file with the blocks at a path transformed; unchanged if there are none. */
+  /**
+   * Returns a copy of this file in which {@code change} is applied to each block at the path. If
+   * the path has no block, the copy is unchanged.
+   */
   public ConfFile change(UnaryOperator<ConfBlock> change, String... path) {
     return new ConfFile(changed(items, List.of(path), change));
   }

@@ -11,7 +11,7 @@ public final class ConfTokens {
   /** The maximum line length, in bytes. */
   public static final int MAX_LINE_BYTES = 1023;
 
-  /** DEL; all characters between the space and it are printable. */
+  /** The code of the DEL character. All characters between the space and DEL are printable. */
   private static final int ASCII_END = 0x7f;
 
   /** The maximum number of values in a line. The server ignores further values. */

@@ -9,8 +9,9 @@ import java.util.List;
  * The stable Aerospike node id of a pod, derived from its rack and ordinal.
  *
  * <p>By default the server derives its id from the MAC address, so a recreated pod would be a new
- * node and all its partitions would migrate. The prefix {@code AC} makes the id non-zero. It also
- * avoids collisions with generated ids, whose top 16 bits are a port of at least 1024 (8.1.2).
+ * node and all its partitions would migrate. The prefix {@code AC} makes the id non-zero. The
+ * prefix also avoids collisions with ids that the server generates. The top 16 bits of a generated
+ * id are a port number of at least 1024 (8.1.2).
  */
 public record AerospikeNodeId(int rack, int ordinal) {
 
@@ -21,7 +22,8 @@ public record AerospikeNodeId(int rack, int ordinal) {
   public static final String FORMAT = "AC%08X%04X";
 
   /**
-   * Returns the ID with which a pod starts; unknown if the configuration lets the server derive it.
+   * Returns the ID with which a pod starts. The ID is unknown if the server derives it from {@code
+   * node-id-interface}.
    */
   public static Reading<String> assigned(ClusterSpec spec, Rack rack, int ordinal) {
     if (ServerConfig.of(spec, rack).derivesNodeId()) {

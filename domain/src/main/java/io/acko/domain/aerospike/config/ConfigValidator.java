@@ -57,7 +57,9 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> res
         .toList();
   }
 
-  /** Converts a path in a rack's effective configuration to the path where the user set it. */
+  /**
+   * Converts a path in a rack's effective configuration to the path where the user set the value.
+   */
   public String path(int rack, String path) {
     JsonObject cluster = spec.aerospikeConfig().orElse(JsonObject.EMPTY);
     Rack one = spec.racks().get(rack);
@@ -68,7 +70,8 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> res
 
   /**
    * Returns whether a path belongs to the rack's configuration rather than the cluster's. The rack
-   * overrides the cluster, so it wins if it has at least as many steps of the path.
+   * overrides the cluster. So the path belongs to the rack if the rack's configuration contains at
+   * least as many leading segments of the path as the cluster's configuration.
    */
   private static boolean isSetByRack(JsonObject rack, JsonObject cluster, String path) {
     FieldPath at = FieldPath.parse(path);

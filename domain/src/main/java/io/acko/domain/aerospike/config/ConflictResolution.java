@@ -16,11 +16,14 @@ public final class ConflictResolution {
   /** The namespace parameter. */
   public static final String SETTING = "conflict-resolution-policy";
 
-  /** Completes a sentence about a namespace that does not resolve conflicts by time. */
+  /**
+   * The description of the risk, for messages. It follows the name of a namespace that resolves
+   * conflicts by generation.
+   */
   public static final String RISK =
       "resolves conflicts by generation, so a key that is deleted and rewritten while a pod is down can get its old value back";
 
-  /** What removes that risk. */
+  /** The advice that tells the user how to remove the {@link #RISK}. */
   public static final String REMEDY =
       "set conflict-resolution-policy: last-update-time in the namespace, and keep the clocks of the Kubernetes nodes synchronized";
 

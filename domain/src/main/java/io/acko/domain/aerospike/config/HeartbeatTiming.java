@@ -3,7 +3,7 @@ package io.acko.domain.aerospike.config;
 import java.time.Duration;
 
 /**
- * The settings that determine how soon Aerospike nodes notice that another one has failed.
+ * The settings that determine how soon Aerospike nodes notice that another node has failed.
  *
  * @param interval {@code network.heartbeat.interval}
  * @param timeout {@code network.heartbeat.timeout}, in intervals

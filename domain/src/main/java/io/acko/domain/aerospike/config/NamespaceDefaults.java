@@ -13,15 +13,16 @@ public final class NamespaceDefaults {
   private static final String NSUP_PERIOD = "nsup-period";
 
   /**
-   * How often the server removes expired records; the same value as in the official image. With its
-   * own default of 0, the server refuses writes with a TTL.
+   * How often the server removes expired records. The official image uses the same value. With the
+   * server's built-in default of 0, writes with a TTL are refused.
    */
   private static final int NSUP_PERIOD_SECONDS = 120;
 
   private NamespaceDefaults() {}
 
   /**
-   * Returns the namespaces that refuse writes with a TTL although the spec does not ask for that.
+   * Returns the namespaces that refuse writes with a TTL because {@code nsup-period} is not set. A
+   * namespace in which the user has set it to 0 is not included.
    */
   public static List<String> refusingTtl(ClusterSpec spec, ClusterDefaults defaults) {
     return namespaces(spec, defaults)

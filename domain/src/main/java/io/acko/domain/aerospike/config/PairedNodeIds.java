@@ -26,14 +26,19 @@ public final class PairedNodeIds {
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
-  /** Added to the state of the hash at each byte, these differences cancel out after the last. */
+  /**
+   * The differences from which the second ID of a pair is built. One difference is added to the
+   * state of the hash at each byte. After the last byte the differences cancel out, so both IDs
+   * have the same hash.
+   */
   private static final List<Integer> DIFFERENCES = List.of(-131, 138, 113, -44, 58, -28, -54, 16);
 
   private PairedNodeIds() {}
 
   /**
-   * Returns the IDs of a rack's pods by ordinal; none unless the spec asks for pairs. Pods are
-   * paired in the order in which a growing cluster gets them, so scaling changes no ID.
+   * Returns the IDs of a rack's pods by ordinal. The list is empty unless {@code replicaPlacement}
+   * is {@code AcrossRacks}. Pods are paired in the order in which a scale-up adds them, so scaling
+   * changes no ID.
    */
   public static List<String> of(ClusterSpec spec, Rack rack) {
     List<Integer> racks = spec.racks().stream().map(Rack::id).toList();
@@ -69,8 +74,8 @@ public final class PairedNodeIds {
    * racks gives the ID of a running pod to another pod.
    */
   private static String id(int slot, List<Integer> racks) {
-    // The same ID of a pair always holds the master replicas. With an even number of racks, the
-    // racks must take turns in getting that ID.
+    // In each pair, the pod with one particular ID always holds the master replicas. With an even
+    // number of racks, this ID must alternate between the racks.
     int pair = slot / 2;
     int first = 2 * pair + (racks.size() % 2 == 0 ? 2 * pair / racks.size() % 2 : 0);
     long id = Long.parseUnsignedLong(JsonDigest.of(pod(first, racks) + pod(first ^ 1, racks)), 16);
@@ -84,7 +89,10 @@ public final class PairedNodeIds {
     return new AerospikeNodeId(racks.get(slot % racks.size()), slot / racks.size()).text();
   }
 
-  /** Returns another ID with the same hash; empty if a difference does not fit into its byte. */
+  /**
+   * Returns another ID with the same hash; empty if one of the {@link #DIFFERENCES} does not fit
+   * into its byte.
+   */
   private static Optional<Long> partner(long id) {
     long state = FNV_OFFSET;
     long otherState = FNV_OFFSET;

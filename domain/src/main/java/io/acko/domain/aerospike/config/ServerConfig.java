@@ -35,15 +35,19 @@ import java.util.stream.Stream;
 /**
  * The effective Aerospike configuration of a rack.
  *
- * @param document the cluster's configuration overlaid with the rack's; empty if neither has one
+ * @param document the cluster's configuration overlaid with the rack's configuration; empty if
+ *     neither is set
  */
 public record ServerConfig(Optional<JsonObject> document) {
-  /** The service parameter below which the nodes form no cluster. */
+  /** The service parameter that sets how many Aerospike nodes are needed to form a cluster. */
   public static final String MIN_CLUSTER_SIZE = "min-cluster-size";
 
   private static final int MAX_SEEDS = 8;
 
-  /** Enough for 600000, the longest heartbeat interval that the server accepts. */
+  /**
+   * The bit limit for a value in milliseconds. It is enough for 600000, the longest heartbeat
+   * interval that the server accepts.
+   */
   private static final int MAX_MILLIS_BITS = 20;
 
   public static ServerConfig of(ClusterSpec spec, Rack rack) {
@@ -64,11 +68,13 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns the configuration hash. It equals the Go operator's, so that running pods keep their
-   * annotation. Addresses and mesh seeds are excluded, so scaling restarts no pod.
+   * Returns the configuration hash. It equals the hash that the Go operator computes, so that
+   * running pods keep their annotation. Addresses and mesh seeds are excluded, so scaling restarts
+   * no pod.
    *
-   * <p>In a cluster whose {@code min-cluster-size} the operator calculates, that setting is
-   * excluded too. The user edits it to end an outage, and no pod must restart for that.
+   * <p>If the operator calculates {@code min-cluster-size} for the cluster, this setting is
+   * excluded too. The user edits the setting to end an outage, and this edit must not restart any
+   * pod.
    */
   public String hash(ObjectNames names) {
     return document
@@ -85,8 +91,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns the configured number of a port, for containers and Services. The operator reads it
-   * from the pod to reach the server; the Go operator's pods always declare 3000 (F120).
+   * Returns the configured number of a port, for containers and Services. To reach a server, the
+   * operator reads the port number from the pod. The Go operator's pods always declare 3000 (F120).
    */
   public int number(ServerPort port) {
     return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());
@@ -121,7 +127,7 @@ public record ServerConfig(Optional<JsonObject> document) {
         Optional.of(document.get().with("namespaces", JsonArray.of(namespaces))));
   }
 
-  /** Returns whether the server can have an admin port, as far as the image's tag tells. */
+  /** Returns whether the server can have an admin port, based on the version in the image tag. */
   public static boolean supportsAdminPort(ClusterSpec spec) {
     return ServerVersion.ofImage(spec.image()).compareTo(new ServerVersion(8, 1, 0)) >= 0;
   }
@@ -187,7 +193,7 @@ public record ServerConfig(Optional<JsonObject> document) {
     return ConfigValidationResult.namespaces(effective(names, table), table);
   }
 
-  /** Returns what a server that runs this configuration reports. */
+  /** Returns the values that a server should report when it runs with this configuration. */
   public ExpectedConfig expected(ObjectNames names, ClusterSpec spec) {
     return new ExpectedConfig(conf(names, spec, UnaryOperator.identity()), table(spec));
   }
@@ -200,7 +206,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   /**
    * Returns the changes for a running server.
    *
-   * @param addsConsoleLog whether its file has the console log that this operator adds by default
+   * @param addsConsoleLog whether the server's configuration file has the console log that this
+   *     operator adds by default
    */
   public ConfigChangeSet changeTo(
       ServerConfig next, ObjectNames names, ClusterSpec spec, boolean addsConsoleLog) {
@@ -216,8 +223,8 @@ public record ServerConfig(Optional<JsonObject> document) {
    * Renders {@code aerospike.conf}, adding the access addresses, the mesh seeds of all pods, the
    * node id placeholder and a console log.
    *
-   * @param existing the pods that the StatefulSets have; without them as seeds, a new node would
-   *     form a separate cluster
+   * @param existing the current pods of the StatefulSets. They must be seeds too, because otherwise
+   *     a new node would form a separate cluster
    */
   public String render(ObjectNames names, ClusterSpec spec, List<String> existing) {
     ConfFile conf = withoutSeeds(names, spec);
@@ -276,8 +283,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Adds logging to the console, unless it is configured. Without a console sink, the container log
-   * does not even say why the server failed.
+   * Adds logging to the console, unless the user has configured a console sink. Without a console
+   * sink, the container log does not even say why the server failed.
    */
   private static ConfFile withConsoleLog(ConfFile conf) {
     if (conf.blocks("logging").stream().anyMatch(sinks -> sinks.block("console").isPresent())) {
@@ -320,8 +327,9 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns one seed per desired or existing pod. Beyond the server's limit, pods that do not exist
-   * yet are left out. There are none for an oversized cluster, which validation rejects.
+   * Returns one seed per desired or existing pod. If there are more seeds than the server allows,
+   * pods that do not exist yet are left out. The list is empty if {@code spec.size} is above the
+   * limit; validation rejects such a spec.
    */
   private List<ConfSetting> seeds(ObjectNames names, ClusterSpec spec, List<String> existing) {
     if (spec.size() > MAX_SEEDS) {
@@ -341,20 +349,26 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns the access addresses that the operator must pass to the pods, because they cannot
-   * determine them.
+   * Returns the access addresses that the operator must pass to the pods, because a pod cannot
+   * determine these addresses by itself.
    */
   public List<AccessAddressSource> injectedAddresses(ClusterSpec spec) {
     return advertised(spec).filter(AccessAddressSource::isInjected).toList();
   }
 
-  /** An address in the user's configuration takes precedence. */
+  /**
+   * Returns the access addresses that the operator adds. If the user has configured an address of
+   * the same type, the user's address is used instead.
+   */
   private Stream<AccessAddressSource> advertised(ClusterSpec spec) {
     return spec.networking().advertised().stream()
         .filter(one -> network().at("service", one.type().addressSetting()).isEmpty());
   }
 
-  /** The one source of the ports and addresses in the file, the pod and the Services. */
+  /**
+   * Returns the {@code network} section. The configuration file, the pod and the Services all take
+   * their ports and addresses from this section.
+   */
   private JsonObject network() {
     return EffectiveConfig.networkOf(document);
   }

@@ -8,13 +8,16 @@ public enum ChangeImpact {
   /** No effect on the servers. */
   NONE,
   /**
-   * Applied to running servers with {@code set-config}, and to {@code aerospike.conf} for the next
-   * start.
+   * The change is applied to running servers with {@code set-config}. It is also written to {@code
+   * aerospike.conf} for the next start.
    */
   DYNAMIC,
   /** Requires a rolling restart. */
   RESTART,
-  /** The servers restart without some of their data, because it is on other volumes or is wiped. */
+  /**
+   * The servers restart without some of their data, because the data is on other volumes or is
+   * wiped.
+   */
   NEW_VOLUME_OR_WIPE,
   /** Cannot be rolled out without splitting the cluster. */
   FORBIDDEN;

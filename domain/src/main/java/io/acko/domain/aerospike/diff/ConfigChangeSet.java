@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * All differences between two configurations.
  *
- * @param commands the commands for all dynamic changes, in an order that the server accepts; they
- *     apply the whole set only if its impact is {@link ChangeImpact#DYNAMIC}
+ * @param commands the commands for all dynamic changes, in an order that the server accepts. The
+ *     commands cover all changes only if {@link #impact} is {@link ChangeImpact#DYNAMIC}
  */
 public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigCommand> commands) {
   private static final SetConfigCommand RECLUSTER = new SetConfigCommand(InfoText.of("recluster:"));
@@ -25,7 +25,10 @@ public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigComma
         .reduce(ChangeImpact.NONE, ChangeImpact::max);
   }
 
-  /** Returns the commands to send to the principal after every server has applied the changes. */
+  /**
+   * Returns the commands to send to the leading Aerospike node (the principal) after every server
+   * has applied the changes.
+   */
   public List<SetConfigCommand> followUpCommands() {
     return requiresAllNodes() ? List.of(RECLUSTER) : List.of();
   }
@@ -38,8 +41,8 @@ public record ConfigChangeSet(List<ParameterChange> changes, List<SetConfigComma
   }
 
   /**
-   * Returns whether all running servers need the commands before any server starts with the new
-   * file.
+   * Returns whether all running servers must receive the commands before any server starts with the
+   * new configuration file.
    */
   public boolean requiresAllNodes() {
     return changes.stream().anyMatch(ParameterChange::requiresAllNodes);

@@ -26,7 +26,8 @@ final class DynamicChangeLimits {
 
   /**
    * Returns whether a benchmark is enabled both before and after the change. The server changes the
-   * unit of its histograms only while all benchmarks are off, so no order of commands would work.
+   * unit of its histograms only while all benchmarks are off. If a benchmark stays on, the unit
+   * cannot be changed with any order of commands.
    */
   private static boolean staysOn(FlattenedConfig before, FlattenedConfig after) {
     Optional<String> on = Optional.of(String.valueOf(true));

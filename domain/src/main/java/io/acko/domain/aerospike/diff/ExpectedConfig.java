@@ -18,8 +18,9 @@ import java.util.TreeMap;
  */
 public final class ExpectedConfig {
   /**
-   * The parameters that may differ from the file. The operator itself changes the first two on
-   * running servers, and the server replaces an MTU of 0 with a computed value.
+   * The parameters whose running value may differ from the configuration file. The operator itself
+   * changes {@code min-cluster-size} and {@code replication-factor} on running servers. The server
+   * replaces an MTU of 0 with a computed value.
    */
   private static final Set<String> NOT_COMPARED =
       Set.of("min-cluster-size", "replication-factor", "mtu");
@@ -37,7 +38,10 @@ public final class ExpectedConfig {
   private final Map<String, List<Value>> bySection = new TreeMap<>();
   private final List<Value> ofUnlistedSet;
 
-  /** Takes the values of the file, and the constant defaults for what it omits. */
+  /**
+   * Takes the expected values from the configuration file. For a parameter that the file omits, the
+   * default is expected if it is a constant.
+   */
   public ExpectedConfig(ConfFile conf, ParameterTable table) {
     this.config = FlattenedConfig.of(conf, table);
     this.table = table;
@@ -63,7 +67,10 @@ public final class ExpectedConfig {
     }
   }
 
-  /** Describes each reported value that differs, together with the expected one. */
+  /**
+   * Describes each reported value that differs from the expected value. Each description has both
+   * values.
+   */
   public List<String> differences(RunningConfig running) {
     List<String> differences = new ArrayList<>();
     List<String> temporary =

@@ -17,7 +17,8 @@ import java.util.Set;
 /**
  * A configuration as a map from parameter to canonical values.
  *
- * @param values all values of a repeatable or unknown parameter, or the last value of any other
+ * @param values the values of each parameter. A repeatable or unknown parameter keeps all its
+ *     values. Any other parameter keeps only its last value
  */
 record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> sections) {
 

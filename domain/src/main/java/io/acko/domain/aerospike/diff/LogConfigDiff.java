@@ -68,7 +68,7 @@ final class LogConfigDiff {
     return sink.items().stream().filter(item -> !item.name().equals(CONTEXT)).toList();
   }
 
-  /** A line for {@code any} overrides all earlier lines. */
+  /** Returns the log levels of a sink. A line for {@code any} overrides all earlier lines. */
   private static LogLevels levels(ConfBlock sink, ParameterTable table) {
     SortedMap<String, String> levels = new TreeMap<>();
     if (table.parameter("logging/console", CONTEXT).orElseThrow().type()
@@ -92,7 +92,9 @@ final class LogConfigDiff {
     return LogLevels.of(levels);
   }
 
-  /** Sets all levels of the sink, so that the result does not depend on the node's current ones. */
+  /**
+   * Sets all levels of the sink, so that the result does not depend on the node's current levels.
+   */
   private static ParameterChange change(int id, String sink, LogLevels from, LogLevels to) {
     return new ParameterChange(
         "logging > " + sink,

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  * server instead reports a level for each of about 65 contexts. Both are converted to the same
  * list.
  *
- * @param assignments {@code any=LEVEL} with the most frequent level, then each context that differs
+ * @param assignments {@code any=LEVEL} with the most frequent level, followed by an assignment for
+ *     each context that has a different level
  */
 public record LogLevels(List<String> assignments) {
   /** The level of a context that is not configured. */

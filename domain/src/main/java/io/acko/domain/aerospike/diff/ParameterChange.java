@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param after the new value in canonical form; empty if it is not set
  * @param reason the reason for the impact, as a clause for messages
  * @param commands the commands for each server, in order; empty unless the change is dynamic
- * @param requiresAllNodes whether all servers need the change before any starts with the new file
+ * @param requiresAllNodes whether all servers must apply the change before any server starts with
+ *     the new configuration file
  */
 public record ParameterChange(
     String path,
@@ -22,7 +23,9 @@ public record ParameterChange(
     String reason,
     List<SetConfigCommand> commands,
     boolean requiresAllNodes) {
-  /** The value of an added or removed section. */
+  /**
+   * The placeholder in {@code before} or {@code after} when a whole section is added or removed.
+   */
   public static final String SECTION = "(a section)";
 
   public ParameterChange {

@@ -5,15 +5,16 @@ import java.util.Optional;
 
 /**
  * Orders {@code set-config} commands that depend on each other. The server rejects a default-ttl
- * while nsup-period is 0, and a connect-timeout-ms above interval x timeout / 3 (8.1.2).
+ * while nsup-period is 0. It also rejects a connect-timeout-ms above interval x timeout / 3
+ * (8.1.2).
  */
 enum SetConfigOrder {
-  /** Relaxes a constraint for later commands. */
+  /** The command relaxes a constraint for later commands. */
   FIRST,
   EARLY,
   ANY,
   LATE,
-  /** Tightens a constraint, so it must follow the others. */
+  /** The command tightens a constraint, so it must follow the other commands. */
   LAST;
 
   static SetConfigOrder of(String parameter, Optional<String> before, Optional<String> after) {

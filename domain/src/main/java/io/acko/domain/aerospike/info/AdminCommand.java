@@ -8,8 +8,8 @@ import java.util.List;
 public sealed interface AdminCommand {
 
   /**
-   * Makes a node leave its cluster and rejoin it within two seconds. It keeps its records and its
-   * partition map meanwhile, and no setting changes (server 8.1.2).
+   * Makes a node leave its cluster and rejoin it within two seconds. The node keeps its records and
+   * its partition map meanwhile, and no setting changes (server 8.1.2).
    */
   static AdminCommand resetHeartbeat() {
     return new SetConfig(
@@ -23,8 +23,8 @@ public sealed interface AdminCommand {
   record SetConfig(SetConfigCommand change) implements AdminCommand {}
 
   /**
-   * Sets {@code min-cluster-size}. A member refuses a value above the size of its cluster, and a
-   * node without a cluster accepts any (server 8.1.2).
+   * Sets {@code min-cluster-size}. An Aerospike node in a cluster refuses a value above the
+   * cluster's size. A node outside a cluster accepts any value (server 8.1.2).
    */
   static AdminCommand setMinClusterSize(int size) {
     return new SetConfig(
@@ -58,8 +58,9 @@ public sealed interface AdminCommand {
   record Recluster() implements AdminCommand {}
 
   /**
-   * Makes the whole cluster forget the expiration time up to which it has last evicted records.
-   * Unlike the other commands, its effect outlasts a restart.
+   * Resets the record eviction threshold of a namespace in the whole cluster. The threshold is the
+   * expiration time up to which records were last evicted. Unlike the effect of the other commands,
+   * the reset remains after a restart.
    */
   record EvictionReset(String namespace) implements AdminCommand {}
 

@@ -7,7 +7,9 @@ import io.acko.domain.failure.Reading;
 @Provisional
 public sealed interface AdminCommandOutcome {
 
-  /** The server responded {@code ok}, which it also does for some invalid values. */
+  /**
+   * The server responded {@code ok}. The server also gives this response to some invalid values.
+   */
   record Done() implements AdminCommandOutcome {}
 
   /** The server rejected the command. */
@@ -16,7 +18,7 @@ public sealed interface AdminCommandOutcome {
   /** There was no usable response. The command may have run, or may still run. */
   record Unknown(String why) implements AdminCommandOutcome {}
 
-  /** Converts a response, which is unknown if the server was unreachable. */
+  /** Converts a response to an outcome. The response is unknown if the server was unreachable. */
   static AdminCommandOutcome of(Reading<InfoResponse<OkResponse>> response) {
     return switch (response) {
       case Reading.Known(InfoResponse<OkResponse> answer) -> of(answer);

@@ -15,7 +15,10 @@ public final class IndexDefinition {
   /** Older servers take the bin and its type only together, as {@code indexdata}. */
   private static final ServerVersion SEPARATE_TYPE_SINCE = new ServerVersion(8, 1, 0);
 
-  /** The name of a bin can contain a colon. */
+  /**
+   * Matches the colon between two fields. The colon must be followed by {@code name=}, because the
+   * name of a bin can contain a colon too.
+   */
   private static final Pattern SEPARATOR = Pattern.compile(":(?=[a-z_-]+=)");
 
   /** The fields that have a value, in the server's order. */
@@ -52,8 +55,8 @@ public final class IndexDefinition {
   }
 
   /**
-   * Returns whether the index can be created with one unambiguous command. A field occurs twice if
-   * a name contains text such as {@code :ns=other}.
+   * Returns whether the index can be created with one unambiguous command. The command is ambiguous
+   * if a field occurs twice. This happens if a name contains text such as {@code :ns=other}.
    */
   public boolean isValid() {
     List<String> names =
@@ -76,7 +79,10 @@ public final class IndexDefinition {
     return Optional.ofNullable(fields.get("set"));
   }
 
-  /** Returns the command that creates the index on a server, which rejects a kind that it lacks. */
+  /**
+   * Returns the command that creates the index on a server of this version. The server rejects the
+   * command if it does not support this kind of index.
+   */
   public InfoText createCommand(ServerVersion server) {
     Map<String, String> parameters = new LinkedHashMap<>(fields);
     parameters.remove("ns");

@@ -86,7 +86,7 @@ public final class InfoCommand<T> {
         : new InfoErrorCode(Integer.parseInt(digits));
   }
 
-  /** {@code sindex-list} repeats its error. */
+  /** Keeps only the first copy of an error text, because {@code sindex-list} repeats its error. */
   private static String withoutRepetition(String text) {
     int again = text.indexOf(";ERROR:");
     return again < 0 ? text : text.substring(0, again);

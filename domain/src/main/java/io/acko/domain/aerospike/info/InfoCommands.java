@@ -41,7 +41,10 @@ public final class InfoCommands {
   public static final InfoCommand<InfoFields> STATISTICS =
       new InfoCommand<>(InfoText.of("statistics"), text -> InfoFields.read(text, ';'));
 
-  /** The number of rebalances; -1 before the first, while clients cannot yet connect. */
+  /**
+   * The number of rebalances. Before the first rebalance, the value is -1 and clients cannot
+   * connect yet.
+   */
   public static final InfoCommand<Long> PARTITION_GENERATION =
       new InfoCommand<>(InfoText.of("partition-generation"), InfoValueParser::generation);
 
@@ -56,7 +59,7 @@ public final class InfoCommands {
 
   /**
    * Matches a TTL histogram in which only the first bucket has records. That bucket counts the
-   * records without a TTL, and those that expire within one second.
+   * records without a TTL, and the records that expire within one second.
    */
   private static final Pattern ONLY_FIRST_SECOND =
       Pattern.compile(":bucket-width=1:buckets=(\\d{1,18}),[0,]+$");
@@ -85,7 +88,10 @@ public final class InfoCommands {
     return new InfoCommand<>(InfoText.of("namespace/%s", name), text -> InfoFields.read(text, ';'));
   }
 
-  /** Returns the command that tells whether a set of a namespace was truncated since the start. */
+  /**
+   * Returns the command that tells whether a set of a namespace was truncated since the server
+   * started.
+   */
   public static InfoCommand<Boolean> hasTruncatedSet(String namespace) {
     return new InfoCommand<>(
         InfoText.of("sets/%s", namespace),
@@ -154,8 +160,11 @@ public final class InfoCommands {
   }
 
   /**
-   * Returns the command for the partitions of which this node has a replica, one bit each. Its
-   * response has {@code NAME:REGIME,COUNT} and a base64 bitmap per replica rank for each namespace.
+   * Returns the command that reads which partitions have a replica on this Aerospike node. The
+   * result has one bit per partition.
+   *
+   * <p>For each namespace, the server responds with {@code NAME:REGIME,COUNT}, followed by one
+   * base64 bitmap per replica rank.
    */
   public static InfoCommand<BigInteger> replicas(String namespace) {
     return new InfoCommand<>(

@@ -5,8 +5,9 @@ import io.acko.domain.api.Provisional;
 /**
  * An error code of the info protocol. A server may return codes that are not listed here.
  *
- * <p>Some older commands return errors without a code. They are mapped to the equivalent code,
- * except {@link #NOT_PRINCIPAL}, for which the server has none.
+ * <p>Some older commands return errors without a code. The operator maps such an error to the
+ * server's equivalent code. The server has no code for {@link #NOT_PRINCIPAL}, so the operator
+ * defines this code itself.
  */
 @Provisional
 public record InfoErrorCode(int number) {

@@ -25,10 +25,10 @@ public final class InfoFields {
   /** Three offsets per field: the start of the key, the {@code =}, and the end of the value. */
   private final int[] offsets;
 
-  /** The first field in each hash bucket, 1-based; 0 for none. */
+  /** The first field in each hash bucket, counted from 1; 0 if the bucket is empty. */
   private final int[] first = new int[BUCKETS];
 
-  /** The next field in the same bucket, 1-based; 0 for none. */
+  /** The next field in the same bucket, counted from 1; 0 at the end of the bucket. */
   private final int[] next;
 
   private InfoFields(String text, int[] offsets) {
@@ -106,7 +106,7 @@ public final class InfoFields {
         : new Reading.Unknown<>(key + " occurs " + values(key).size() + " times");
   }
 
-  /** Returns the first field with this key, 1-based; 0 for none. */
+  /** Returns the first field with this key, counted from 1; 0 if the key is missing. */
   private int first(String key) {
     return key.isEmpty() ? 0 : ofKey(key, first[bucket(key, 0, key.length())]);
   }

@@ -25,8 +25,9 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   }
 
   /**
-   * Returns the request body. Every command ends with a newline, because the server ignores an
-   * unterminated one. An empty body must not be sent: the server would respond with a summary.
+   * Returns the request body. Every command ends with a newline, because the server ignores a
+   * command without a newline. An empty body must not be sent: the server would respond with a
+   * summary.
    */
   public String body() {
     StringBuilder body = new StringBuilder();
@@ -35,8 +36,8 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
   }
 
   /**
-   * Parses the response body. Unless it has exactly one response per command, in order, all of it
-   * is discarded, because it may belong to another request.
+   * Parses the response body. The body must have exactly one response per command, in order.
+   * Otherwise the whole body is discarded, because it may belong to another request.
    */
   public InfoResponses read(String body) {
     List<String> sent = sent();

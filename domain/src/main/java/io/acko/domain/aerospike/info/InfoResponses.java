@@ -18,7 +18,7 @@ public final class InfoResponses {
     return new InfoResponses(Map.of(), why);
   }
 
-  /** Returns the response to a command; unparsable if there is none. */
+  /** Returns the response to a command. A missing response is returned as {@code Unparsable}. */
   public <T> InfoResponse<T> to(InfoCommand<T> command) {
     if (!command.isValid()) {
       return new Unparsable<>(
@@ -28,7 +28,10 @@ public final class InfoResponses {
     return raw == null ? new Unparsable<>("", missingReason) : command.read(raw);
   }
 
-  /** Returns the value for a command, or a reason that starts with the command's text. */
+  /**
+   * Returns the value for a command. If the value is unknown, the reason starts with the command's
+   * text.
+   */
   public <T> Reading<T> reading(InfoCommand<T> command) {
     return to(command).reading().withSubject(command.text());
   }

@@ -9,11 +9,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * another parameter. Within a value, {@code :} and {@code =} have no meaning. If a parameter occurs
  * twice, the server uses the first value (8.1.2).
  *
- * <p>A value with a separator makes the command invalid, and an invalid command is never sent. That
- * is not an exception, because the value may come from a server and must not end a reconcile.
+ * <p>A value with a separator makes the command invalid, and an invalid command is never sent. No
+ * exception is thrown, because the value may come from a server, and a bad value must not abort a
+ * reconcile.
  */
 public final class InfoText {
-  /** The scripts write the length of a request, with its line break, into two bytes. */
+  /**
+   * The maximum length of a command. The operator's scripts write the length of a request,
+   * including its line break, into a two-byte field.
+   */
   private static final int MAX_BYTES = 65_534;
 
   private static final String PLACEHOLDER = "%s";

@@ -16,7 +16,10 @@ final class InfoValueParser {
   private static final int MAX_INT_DIGITS = 9;
   private static final int MAX_SHOWN_LENGTH = 60;
 
-  /** The limits of names and their lists. A server allows 32 namespaces of 31 characters. */
+  /**
+   * The maximum length of a name or a list of names. A server allows 32 namespaces of 31
+   * characters.
+   */
   private static final int MAX_TEXT_LENGTH = 1024;
 
   private static final int MAX_ITEMS = 32;

@@ -6,16 +6,16 @@ import java.util.stream.IntStream;
 
 /**
  * A request to speed up or hold the migrations of one server for a while. The migration agent, a
- * script beside the server, carries it out (ADR 0096).
+ * script beside the server, carries out the request (ADR 0096).
  *
  * <p>A hold is a pause of migrations while a pod is away. It is used when the other Aerospike nodes
  * have no room for a copy of that pod's records.
  *
  * <p>Both the operator and other pods send requests, and the server's info port is the only channel
  * that they share. The sender therefore sets {@code migrate-max-num-incoming} to a reserved value,
- * which the agent reads. The value of a request for speed stays until the agent has restored all
- * settings. The agent confirms a hold by replacing the value with 0. The header of {@code
- * migration-agent.sh} describes the protocol.
+ * which the agent reads. After a request for more speed, the reserved value stays set until the
+ * agent has restored all settings. The agent confirms a hold by replacing the value with 0. The
+ * header of {@code migration-agent.sh} describes the protocol.
  *
  * @param value the value of {@link #INCOMING}
  */
@@ -29,15 +29,16 @@ public record MigrationRequest(int value) {
   /** The highest reserved value. A cluster of the Community Edition has at most eight nodes. */
   public static final int LAST_VALUE = HOLD_BASE + 8;
 
-  /** Ends a higher speed, but not a hold. */
+  /** Requests a return to the normal migration speed. This request does not end a hold. */
   public static final MigrationRequest RESTORE = new MigrationRequest(FIRST_VALUE);
 
   /**
-   * Three threads, without {@code migrate-sleep}. Each step above {@link #RESTORE} adds a thread.
+   * Requests three migration threads and no {@code migrate-sleep}. Counting from the value of
+   * {@link #RESTORE}, each increase by 1 adds a thread.
    */
   public static final MigrationRequest FASTER = new MigrationRequest(163);
 
-  /** Eight threads, without {@code migrate-sleep}. */
+  /** Requests eight migration threads and no {@code migrate-sleep}. */
   public static final MigrationRequest FASTEST = new MigrationRequest(168);
 
   public static final String INCOMING = "migrate-max-num-incoming";
@@ -54,14 +55,16 @@ public record MigrationRequest(int value) {
   /**
    * Returns the request to hold migrations until the cluster is complete again.
    *
-   * @param fullSize the nodes of the complete cluster; limited to the sizes that a cluster can have
+   * @param fullSize the number of Aerospike nodes in the complete cluster; clamped to the range 1
+   *     to 8
    */
   public static MigrationRequest holdUntil(int fullSize) {
     return new MigrationRequest(Math.clamp((long) HOLD_BASE + fullSize, HOLD_BASE + 1, LAST_VALUE));
   }
 
   /**
-   * Returns the request that a value of {@link #INCOMING} stands for; empty if it is not reserved.
+   * Returns the request that a value of {@link #INCOMING} stands for; empty if the value is not
+   * reserved.
    */
   public static Optional<MigrationRequest> of(int value) {
     return value >= FIRST_VALUE && value <= LAST_VALUE
@@ -69,20 +72,24 @@ public record MigrationRequest(int value) {
         : Optional.empty();
   }
 
-  /** Returns the same for the value as text. */
+  /** Like {@link #of}, but takes the value as text. */
   public static Optional<MigrationRequest> parse(String text) {
     return ALL.stream().filter(one -> String.valueOf(one.value).equals(text)).findFirst();
   }
 
   /**
-   * Returns the request that a server has; empty if it has none, or did not report it. A confirmed
-   * hold is no longer a request; see {@link #isHeld}.
+   * Returns the request that is currently set on a server. The result is empty if no request is
+   * set, or if the server did not report {@link #INCOMING}. A confirmed hold is no longer a
+   * request; see {@link #isHeld}.
    */
   public static Optional<MigrationRequest> in(RunningConfig config) {
     return config.text(RunningConfig.SERVICE, INCOMING).flatMap(MigrationRequest::parse);
   }
 
-  /** Returns whether a server has the settings of a hold. An administrator can set them too. */
+  /**
+   * Returns whether a server has the settings of a hold. An administrator can also apply these
+   * settings manually.
+   */
   public static boolean isHeld(RunningConfig config) {
     return config.has(RunningConfig.SERVICE, INCOMING, "0")
         && config.has(RunningConfig.SERVICE, THREADS, "0");

@@ -7,8 +7,9 @@ import java.util.SortedMap;
 /**
  * The configuration that a running server reports.
  *
- * @param sections by path: {@code service}, {@code network}, {@code namespace/NAME} or {@code
- *     namespace/NAME/SET}; absent if not reported
+ * @param sections the values of each section, by path: {@code service}, {@code network}, {@code
+ *     namespace/NAME} or {@code namespace/NAME/SET}. A section that the server did not report has
+ *     no entry
  */
 public record RunningConfig(SortedMap<String, InfoFields> sections) {
   public static final String SERVICE = "service";

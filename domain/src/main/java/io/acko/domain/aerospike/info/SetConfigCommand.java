@@ -5,14 +5,12 @@ import io.acko.domain.api.Provisional;
 /**
  * An info command that changes one value on a running server, until the server restarts.
  *
- * <p>Given several parameters, the server applies one and still responds {@code ok}, so each
- * command has only one (8.1.2).
+ * <p>Each command has only one parameter. If a command had several parameters, the server would
+ * apply only one of them and still respond {@code ok} (8.1.2).
  */
 @Provisional(only = "text")
 public record SetConfigCommand(InfoText command) {
-  /**
-   * Returns the command that sets a parameter. In a log sink, the name is that of a log context.
-   */
+  /** Returns the command that sets a parameter. For a log sink, {@code name} is a log context. */
   public static SetConfigCommand of(GetConfigContext context, String name, Object value) {
     InfoText start =
         switch (context) {

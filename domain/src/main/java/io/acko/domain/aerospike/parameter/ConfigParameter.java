@@ -9,9 +9,10 @@ import java.util.Set;
  * <p>The parameter table lists what a server version accepts in {@code aerospike.conf}.
  *
  * @param context the enclosing sections, such as {@code network/heartbeat}
- * @param unit the unit of a bare number; empty for a count
+ * @param unit the unit of a number without a suffix; empty if the value is a count
  * @param maxOccurrences how often the parameter may occur in one section
- * @param since the first server version that supports it; empty if all versions of the table do
+ * @param since the first server version that supports the parameter; empty if the parameter exists
+ *     in all versions that the table covers
  */
 public record ConfigParameter(
     String context,

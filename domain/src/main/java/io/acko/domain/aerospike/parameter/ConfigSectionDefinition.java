@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param context the enclosing sections; empty at the top level
  * @param plural the key under which the spec lists several of these sections, if any
- * @param since the first server version that supports it; empty if all versions of the table do
+ * @param since the first server version that supports the section; empty if the section exists in
+ *     all versions that the table covers
  */
 public record ConfigSectionDefinition(
     String context,
@@ -29,7 +30,7 @@ public record ConfigSectionDefinition(
   /** A user-defined name with a length in this range. */
   public record Named(int minLength, int maxLength) implements Kind {}
 
-  /** One of several types, which determines the allowed parameters. */
+  /** The label is a type, such as {@code memory}. The type determines the allowed parameters. */
   public record Typed(List<String> types) implements Kind {
     public Typed {
       types = List.copyOf(types);

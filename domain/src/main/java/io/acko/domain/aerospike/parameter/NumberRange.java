@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * An inclusive range of numbers. A minimum of -1 allows that special value, but no other negative
- * one.
+ * An inclusive range of numbers. If the minimum is -1, then -1 is allowed as a special value. Other
+ * negative numbers are never allowed.
  *
  * @param written the range for messages, with the units of the parameter table
  */

@@ -11,7 +11,8 @@ public enum ParameterFlag implements ApiEnum {
   /** The address must not be {@code any}. */
   NOT_ANY("not-any"),
   /**
-   * Different values stall migrations, so a change is first applied to all running Aerospike nodes.
+   * Migrations stall if Aerospike nodes have different values. A change is therefore first applied
+   * to all running Aerospike nodes.
    */
   UNANIMOUS("together"),
   /**

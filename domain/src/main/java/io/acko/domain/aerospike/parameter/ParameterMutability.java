@@ -6,7 +6,10 @@ import io.acko.domain.json.ApiEnum;
 public enum ParameterMutability implements ApiEnum {
   /** Dynamic, with the same range check as at startup. */
   DYNAMIC("live"),
-  /** Dynamic, but without a range check: it accepts values that fail at startup. */
+  /**
+   * Dynamic, but without a range check: {@code set-config} accepts values that the server rejects
+   * at startup.
+   */
   DYNAMIC_UNCHECKED("live-unchecked"),
   /** Dynamic if the namespace's memory is backed by files or devices. */
   DYNAMIC_WITH_BACKING("live-with-backing"),

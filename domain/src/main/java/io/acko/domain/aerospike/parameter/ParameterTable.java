@@ -81,13 +81,17 @@ public final class ParameterTable {
    * server is newer than the release from which the table was taken, even by a patch release.
    *
    * <p>A short image tag such as 8.1 follows the newest patch release, so it counts as newer. An
-   * image without a version does not, because it may be of any age.
+   * image without a version does not count as newer, because its server may be of any age.
    */
   public boolean mayLackSettings() {
     return !version.equals(ServerVersion.NEWEST) && version.compareTo(source()) > 0;
   }
 
-  /** Returns the source from the server's own series of patch releases, or else the newest one. */
+  /**
+   * Returns the release from which the rows for this server were taken. If the table was taken from
+   * several releases, the release with the same first three numbers as the server is preferred.
+   * Otherwise the newest release is returned.
+   */
   public ServerVersion source() {
     return sources.stream()
         .filter(source -> source.withoutBuild().equals(version.withoutBuild()))
@@ -100,7 +104,10 @@ public final class ParameterTable {
     return isOutdated() || (mayLackSettings() && parameter.type() instanceof EnumValueType);
   }
 
-  /** Returns whether the table has the name, but in no section for Community Edition. */
+  /**
+   * Returns whether the name occurs in the table, and every occurrence is for Enterprise Edition
+   * only.
+   */
   public boolean isEnterpriseName(String name) {
     List<Boolean> enterpriseOnly =
         Stream.concat(
@@ -167,7 +174,7 @@ public final class ParameterTable {
     return Optional.ofNullable(parameters.get(key(context, name)));
   }
 
-  /** Returns the default of a parameter, unless it has none or the server computes it. */
+  /** Returns the default of a parameter; empty if the parameter has no constant default. */
   public Optional<String> defaultOf(String context, String name) {
     return parameter(context, name).flatMap(parameter -> parameter.defaultValue().literal());
   }
@@ -208,8 +215,8 @@ public final class ParameterTable {
   }
 
   /**
-   * A section such as {@code storage-engine-memory} exists only in the table and is not a valid
-   * name.
+   * Returns the lookup result for a section. A name such as {@code storage-engine-memory} exists
+   * only inside the table, so it is reported as unknown.
    */
   private ParameterLookup block(ConfigSectionDefinition section) {
     return typed(section)
@@ -256,7 +263,10 @@ public final class ParameterTable {
         NameSuggestions.nearest(name.toLowerCase(Locale.ROOT), here), elsewhere);
   }
 
-  /** A slash separates the parts of a key, so a name that contains one must match nothing. */
+  /**
+   * Returns the lookup key for a name. A slash separates the parts of a key, so a name that
+   * contains a slash gets a key that matches no row.
+   */
   private static String key(String context, String name) {
     if (name.indexOf('/') >= 0) {
       return "/";

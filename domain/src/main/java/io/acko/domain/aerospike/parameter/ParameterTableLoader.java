@@ -21,7 +21,7 @@ final class ParameterTableLoader {
 
   private ParameterTableLoader() {}
 
-  /** Returns the rows of each table, by its first server version. */
+  /** Returns the rows of each table, keyed by the first server version that the table covers. */
   static SortedMap<ServerVersion, Map<String, String>> all() {
     Map<String, String> versions = read("versions");
     SortedMap<ServerVersion, Map<String, String>> all = new TreeMap<>();
@@ -44,7 +44,10 @@ final class ParameterTableLoader {
     return name == null ? own : over(complete(read(name), all), own);
   }
 
-  /** Overlays the rows of a base table with those of a table that builds on it. */
+  /**
+   * Returns the rows of the {@code base} table, overridden by the {@code own} rows of a derived
+   * table.
+   */
   static Map<String, String> over(Map<String, String> base, Map<String, String> own) {
     SortedMap<String, String> rows = new TreeMap<>(base);
     own.forEach(

@@ -7,8 +7,8 @@ import java.util.Optional;
  * What to write in place of a setting that only older servers have.
  *
  * <p>The advice follows the hints in {@code cfg.c} of server 8.1.2, except where they mislead. For
- * example, the server names no size in place of {@code memory-size}, and it recommends {@code
- * flush-files}, which it rejects.
+ * example, the hint for {@code memory-size} does not say which size to set instead. Another hint
+ * recommends {@code flush-files}, although the server rejects this setting.
  */
 public final class Replacements {
   private static final String THREADS = "remove it; transactions now run on the service-threads";

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An Aerospike server version. An omitted part compares as the newest, as in an image tag.
+ * An Aerospike server version. As in an image tag, an omitted number stands for the newest release.
+ * For example, 8.1 compares as newer than 8.1.2.
  *
  * @param build the fourth number, which counts the patch releases of a release such as 8.1.2
  */
@@ -21,7 +22,10 @@ public record ServerVersion(int major, int minor, int patch, int build)
       Pattern.compile(
           "(docker\\.io/)?aerospike|(.*/)?(library/aerospike|aerospike/aerospike-server)");
 
-  /** Aerospike 3 was the first public release. Larger numbers than 19 are years. */
+  /**
+   * Matches a major version from 3 to 19. Aerospike 3 was the first public release, and a number
+   * above 19 is assumed to be a year.
+   */
   private static final String MAJOR = "(?:[3-9]|1\\d)";
 
   /**
@@ -59,14 +63,14 @@ public record ServerVersion(int major, int minor, int patch, int build)
         : Optional.empty();
   }
 
-  /** Returns the version in an image tag, or {@link #NEWEST} if there is none. */
+  /** Returns the version in an image tag, or {@link #NEWEST} if the tag has no version. */
   public static ServerVersion ofImage(String image) {
     return inImage(image).orElse(NEWEST);
   }
 
   /**
-   * Returns the server version in an image tag. A private tag, such as a commit, a date or the
-   * version of the user's own build, is not one.
+   * Returns the server version in an image tag. The result is empty for a private tag, such as a
+   * commit, a date or the version of the user's own build.
    */
   public static Optional<ServerVersion> inImage(String image) {
     Matcher reference = TAGGED.matcher(image);
@@ -92,7 +96,7 @@ public record ServerVersion(int major, int minor, int patch, int build)
     return new ServerVersion(major, minor, patch, Integer.MAX_VALUE);
   }
 
-  /** Returns the oldest version that this one can stand for: 8.1.0.0 for 8.1. */
+  /** Returns the oldest version that matches this version. For example, 8.1 gives 8.1.0.0. */
   ServerVersion earliest() {
     return new ServerVersion(orZero(major), orZero(minor), orZero(patch), orZero(build));
   }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The type of a parameter value. Error texts follow those of the server (8.1.2). */
+/** The type of a parameter value. Error texts follow the server's error texts (8.1.2). */
 public sealed interface ValueType
     permits SingleTokenType, HostPortValueType, LogLevelValueType, DevicePathValueType {
 

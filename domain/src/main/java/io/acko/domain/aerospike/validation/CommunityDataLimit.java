@@ -9,7 +9,10 @@ import java.math.BigInteger;
 record CommunityDataLimit(ConfigRuleContext context) {
   private static final BigInteger DATA_LIMIT = BigInteger.valueOf(640).shiftLeft(30);
 
-  /** Divisible by every replication factor, so that no division is rounded. */
+  /**
+   * A scale factor for the sizes. It is divisible by every replication factor, so that no division
+   * is rounded.
+   */
   private static final int SHARES = 840;
 
   void validate() {

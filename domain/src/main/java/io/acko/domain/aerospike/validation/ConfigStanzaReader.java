@@ -117,8 +117,8 @@ final class ConfigStanzaReader {
 
   /**
    * Returns whether a setting is a network address. Unknown settings are tested in a separate
-   * preflight pod, but that pod omits seeds, addresses and their placeholders, so it cannot test
-   * these.
+   * preflight pod. That pod omits seeds, addresses and their placeholders, so it cannot test an
+   * unknown address setting.
    */
   private static boolean isNetworkAddress(ConfigLocation location, String name, JsonValue value) {
     return location.path(name).startsWith("network.")
@@ -142,7 +142,7 @@ final class ConfigStanzaReader {
 
   /**
    * Returns the correct spelling of a key with stray spaces or an unexpected label. Such a key
-   * would duplicate a section or bypass the rules that look it up by name.
+   * would duplicate a section or bypass the rules that look up the section by name.
    */
   private Optional<String> corrected(
       ConfigLocation location, JsonObject map, String key, List<String> words) {

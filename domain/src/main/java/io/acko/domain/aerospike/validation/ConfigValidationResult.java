@@ -69,7 +69,10 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
             .toList());
   }
 
-  /** A setting that has a syntax error or a misspelled name is not also reported as missing. */
+  /**
+   * Returns whether a finding is only the result of a syntax error. A setting that has a syntax
+   * error or a misspelled name is not also reported as missing.
+   */
   private static boolean isCausedBy(List<ValidationFinding> errors, ValidationFinding finding) {
     return MISSING_SETTING.stream().anyMatch(rule -> rule.descriptor().id().equals(finding.rule()))
         && errors.stream().anyMatch(error -> causes(error, finding));
@@ -105,7 +108,7 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
   /** Parses only the namespaces of a configuration, without validating them. */
   public static List<ParsedConfigSection> namespaces(EffectiveConfig config, ParameterTable table) {
     SortedMap<String, JsonValue> entries = new TreeMap<>(config.document().entries());
-    // The key is the singular, with or without a label, or the plural.
+    // The key is "namespaces", "namespace" or "namespace NAME".
     entries.keySet().removeIf(key -> !key.startsWith("namespace"));
     return new ConfigStanzaReader(table, new ArrayList<>())
         .read(new JsonObject(entries))

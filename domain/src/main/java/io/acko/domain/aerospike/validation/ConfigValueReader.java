@@ -26,9 +26,12 @@ final class ConfigValueReader {
 
   /**
    * Parameters whose values must be valid according to the parameter table, even for a newer
-   * server. Other doubtful values are tested in a separate preflight pod, but that pod replaces
-   * these. Parameters with a flag are checked just as strictly, because the operator interprets
-   * them.
+   * server. For other parameters, a value that only a newer server may accept is tested in a
+   * separate preflight pod. That pod overrides the parameters listed here, so it cannot test their
+   * values.
+   *
+   * <p>Parameters with a {@link ParameterFlag} are checked just as strictly, because the operator
+   * interprets them.
    */
   private static final Set<String> NOT_IN_PREFLIGHT = Set.of("filesize", "min-cluster-size");
 
@@ -94,7 +97,10 @@ final class ConfigValueReader {
     };
   }
 
-  /** YAML reads an unquoted {@code off} as false. */
+  /**
+   * Reports the value {@code false} for a parameter that accepts {@code off}, because YAML reads an
+   * unquoted {@code off} as false.
+   */
   private boolean unquoted(String path, ConfigParameter parameter, boolean flag) {
     boolean off =
         !flag && parameter.type() instanceof EnumValueType(var values) && values.contains("off");
@@ -141,7 +147,10 @@ final class ConfigValueReader {
     }
   }
 
-  /** Warns about a name or value that only a server newer than the table's source may accept. */
+  /**
+   * Warns about a name or value that the parameter table rejects, but that a newer server may
+   * accept.
+   */
   void leaveToServer(String path, String name, String reason, String fix) {
     findings.add(
         ConfigSyntaxRules.LEFT_TO_SERVER.finding(path, name, table.source().text(), reason, fix));
@@ -161,7 +170,10 @@ final class ConfigValueReader {
     return JsonPrinter.abbreviate(text, MAX_SHOWN_LENGTH);
   }
 
-  /** Returns whether the server knows a parameter or section, and reports it if not. */
+  /**
+   * Returns whether the server knows a parameter or section. Adds a finding if the server is too
+   * old.
+   */
   boolean isSupported(String path, String name, Optional<ServerVersion> since) {
     if (!table.supports(since)) {
       findings.add(

@@ -29,8 +29,8 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
   }
 
   /**
-   * Applies defaults and translations. An absent configuration becomes the Go operator's minimal
-   * one.
+   * Applies defaults and translations. If the spec has no configuration, the Go operator's minimal
+   * configuration is used.
    */
   public static EffectiveConfig of(
       Optional<JsonObject> written, String clusterName, ParameterTable table) {

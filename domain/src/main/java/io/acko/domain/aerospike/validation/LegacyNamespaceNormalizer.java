@@ -15,8 +15,8 @@ import java.util.Optional;
 /**
  * Translates the legacy namespace settings that the Go operator's samples and templates use.
  *
- * <p>The Go operator admits them, although the server rejects them at startup. They are translated
- * with a warning, so that existing resources still apply.
+ * <p>The Go operator admits these settings, although the server rejects them at startup. They are
+ * translated with a warning, so that existing resources can still be applied.
  */
 final class LegacyNamespaceNormalizer {
   private static final String DATA_SIZE = "data-size";
@@ -85,8 +85,8 @@ final class LegacyNamespaceNormalizer {
   }
 
   /**
-   * Gives a memory engine without a file or device the {@code data-size} that it needs. If the user
-   * has set {@code data-size} directly in the namespace, it is moved into the engine.
+   * Adds the required {@code data-size} to a memory engine that has no file or device. If the user
+   * has set {@code data-size} directly in the namespace, this value is moved into the engine.
    */
   private JsonObject sized(String path, JsonObject engine, Optional<JsonValue> misplaced) {
     boolean needs =

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /**
  * A section of a parsed Aerospike configuration.
  *
- * @param context the parameter table's context for its contents; empty for the whole file
+ * @param context the path under which the parameter table lists the section's contents, such as
+ *     {@code network/heartbeat}; empty for the root section
  * @param name the section name in {@code aerospike.conf}
  * @param label the tokens between the name and the opening brace
  */
@@ -55,7 +56,10 @@ public record ParsedConfigSection(
     return List.copyOf(found);
   }
 
-  /** Returns the last value of a parameter, which is the one that the server uses. */
+  /**
+   * Returns the last value of a parameter. If a parameter is repeated, the server uses the last
+   * value.
+   */
   public Optional<ConfigValue> entry(String key) {
     List<ConfigValue> all = entries(key);
     return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());

@@ -164,7 +164,10 @@ final class SectionReader {
     return List.of();
   }
 
-  /** Parses {@code logging}: a list of sinks, each named console, syslog or by a file path. */
+  /**
+   * Parses {@code logging}: a list of sinks. The name of each sink is console, syslog or a file
+   * path.
+   */
   private List<ParsedConfigSection> logging(
       ConfigLocation location, String path, ConfigSectionDefinition logging, JsonValue value) {
     if (!(value instanceof JsonArray(List<JsonValue> items))) {

@@ -49,7 +49,10 @@ record ServiceNetworkRules(ConfigRuleContext context) {
     }
   }
 
-  /** This is the only best-practices check that depends on the configuration alone. */
+  /**
+   * Reports a missing admin section when best practices are enforced. The server's other
+   * best-practices checks do not depend on the configuration alone.
+   */
   private void bestPractices(ParsedConfigSection service) {
     boolean noAdminPort = context.sections("network", "admin").isEmpty();
     if (noAdminPort && service.isTrue(ENFORCED)) {

@@ -17,7 +17,8 @@ final class StorageEngine {
   }
 
   /**
-   * Returns the type. Without one, it is device if a file or device is set, and memory otherwise.
+   * Returns the type of the storage engine. The default is {@code device} if a file or device is
+   * set, and {@code memory} otherwise.
    */
   static String type(JsonValue engine) {
     JsonObject map = engine.asMap();

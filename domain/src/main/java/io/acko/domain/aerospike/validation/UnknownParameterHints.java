@@ -69,9 +69,9 @@ final class UnknownParameterHints {
   }
 
   /**
-   * Returns the advice for a parameter that belongs elsewhere. If it belongs to another type of
-   * storage engine or log sink, it is already in the right section of the spec, and moving it would
-   * not help.
+   * Returns the advice for a parameter that belongs elsewhere. The parameter may belong to another
+   * type of storage engine or log sink. Moving it would not help in this case, so the advice is to
+   * remove it.
    */
   private static String misplaced(ConfigLocation location, List<String> contexts) {
     List<String> sections = contexts.stream().map(ConfigLocation::describe).distinct().toList();
